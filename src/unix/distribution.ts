@@ -23,6 +23,8 @@ const UBUNTU: Readonly<Record<string, readonly [string, string]>> = {
   '24.04': ['24.04.3 LTS', 'Noble Numbat'],
   '25.04': ['25.04', 'Plucky Puffin'],
   '25.10': ['25.10', 'Questing Quokka'],
+  '26.04': ['26.04 LTS', 'Resolute Raccoon'],
+  '26.10': ['26.10', 'Stonking Stingray'],
 };
 
 const OTHERS: Readonly<Record<string, string>> = {

@@ -76,10 +76,11 @@ export const sample = (name: string, program: string, versions: string, cmd: str
   image(`gcr.io/google-samples/${name}`, program, versions, cmd, { exact: true });
 
 /** A programming language without an interpreter: its images mostly run shell scripts. */
-const language = (name: string, program: string, versions: string, cmd = 'bash'): ImageFamily =>
+const language = (name: string, program: string, versions: string, cmd = 'bash', newer = ''): ImageFamily =>
   image(name.includes('/') ? name : `docker.io/library/${name}`, `languages/${program}`, versions, cmd, {
     size: 250,
     exact: versions.endsWith('latest'),
+    newer,
   });
 
 /** Images of public demo applications and of programming languages. Their programs load when the first container starts. */
@@ -158,6 +159,7 @@ export const applications: readonly ImageFamily[] = [
     {
       usage: { cpu: 1, memory: 60 },
       size: 240,
+      newer: '7.*',
       variants: [
         ...['', 'apache', 'php8.1-apache', 'php8.2-apache', 'php8.3-apache'].map((suffix, i) => ({
           ...(suffix === '' ? {} : { suffix }),
@@ -184,7 +186,7 @@ export const applications: readonly ImageFamily[] = [
     'cassandra/cassandra',
     '3.0.20..32 3.11.0..19 4.0.0..19 4.1.0..10 5.0.0..6',
     { cmd: ['cassandra', '-f'], env: { CASSANDRA_VERSION: '5.0.6' }, volumes: ['/var/lib/cassandra'] },
-    { usage: { cpu: 20, memory: 700 }, size: 140 },
+    { usage: { cpu: 20, memory: 700 }, size: 140, newer: '4.* 5.* 6.*' },
   ),
   image('registry.k8s.io/kubernetes-zookeeper', 'zookeeper/zookeeper', 'v1..3 1.0-3.4.10', 'start-zookeeper', {
     usage: { cpu: 3, memory: 90 },
@@ -211,7 +213,7 @@ export const applications: readonly ImageFamily[] = [
     'zookeeper/zookeeper',
     '3.4.10..14 3.5.5..10 3.6.0..4 3.7.0..2 3.8.0..5 3.9.0..4',
     'zkServer.sh start-foreground',
-    { usage: { cpu: 3, memory: 90 }, size: 110 },
+    { usage: { cpu: 3, memory: 90 }, size: 110, newer: '3.8.* 3.9.*' },
   ),
 
   sample('gb-frontend', 'guestbook/frontend', 'v1..6 localredis latest', 'apache2-foreground'),
@@ -226,7 +228,7 @@ export const applications: readonly ImageFamily[] = [
     'caddy',
     '2.0.0 2.1.0..1 2.2.0..1 2.3.0 2.4.0..6 2.5.0..2 2.6.0..4 2.7.2..6 2.8.0..4 2.9.0..1 2.10.0..2',
     'caddy run --config /etc/caddy/Caddyfile --adapter caddyfile',
-    { suffixes: ['alpine'], size: 15 },
+    { suffixes: ['alpine'], size: 15, newer: '2.11.*' },
   ),
   image(
     'docker.io/library/node',
@@ -259,11 +261,11 @@ export const applications: readonly ImageFamily[] = [
     'languages/python',
     '2.7.* 3.4.* 3.5.* 3.6.* 3.7.* 3.8.* 3.9.* 3.10.* 3.11.* 3.12.* 3.13.* 3.14.* 3.14.1',
     { cmd: ['python3'], env: { PYTHON_VERSION: '3.14.1' } },
-    { size: 330, suffixes: ['alpine', 'slim', 'bookworm'] },
+    { size: 330, newer: '3.15.*', suffixes: ['alpine', 'slim', 'bookworm'] },
   ),
 
-  language('amazoncorretto', 'java', '8.* 11.* 17.* 21.* 25.*'),
-  language('eclipse-temurin', 'java', '8.* 11.* 17.* 21.* 25.*'),
+  language('amazoncorretto', 'java', '8.* 11.* 17.* 21.* 25.*', 'bash', '26.*'),
+  language('eclipse-temurin', 'java', '8.* 11.* 17.* 21.* 25.*', 'bash', '26.*'),
   language('golang', 'go', '1.* alpine bullseye bookworm latest', 'go version'),
   ...[
     'celery',
@@ -290,7 +292,13 @@ export const applications: readonly ImageFamily[] = [
     'sapmachine',
     'swift',
     'swipl',
-  ].map((name) => language(name.includes('/') ? `docker.io/${name}` : name, 'other', '0.* 1.* 2.* 3.* 4.* 5.* latest')),
+  ].map((name) =>
+    language(
+      name.includes('/') ? `docker.io/${name}` : name,
+      'other',
+      '0.* 1*.* 2*.* 3.* 4.* 5.* 6.* 7.* 8.* 9.* latest',
+    ),
+  ),
   language('gradle', 'java', '4.* 5.* 6.* 7.* 8.* 9.* jdk8 jdk11 jdk17 jdk21'),
   language('groovy', 'java', '3.* 4.* 5.*'),
   language('maven', 'java', '3.*', 'mvn'),
@@ -323,6 +331,6 @@ export const applications: readonly ImageFamily[] = [
     ),
     config: { cmd: [start], workingDir },
   })),
-  language('ruby', 'ruby', '1.* 2.* 3.*', 'irb'),
+  language('ruby', 'ruby', '1.* 2.* 3.*', 'irb', '4.*'),
   language('rust', 'rustc', '1.*'),
 ];

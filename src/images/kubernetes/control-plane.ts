@@ -44,7 +44,7 @@ export const controlPlane: readonly ImageFamily[] = [
     { cpu: 2, memory: 14 },
     { program: 'coredns', ownWorker: false },
     ({ coreDns }) => `v${coreDns}`,
-    'v1.8.0 v1.8.3..6 v1.9.3..4 v1.10.0..1 v1.11.0..4 v1.12.0..4 v1.13.0',
+    'v1.8.0 v1.8.3..6 v1.9.3..4 v1.10.0..1 v1.11.0..4 v1.12.0..4 v1.13.0 v1.13.2 v1.14.0..1',
   ),
   component(
     'dns/k8s-dns-node-cache',

@@ -38,7 +38,7 @@ export const kubernetesBusybox: ImageFamily = {
 export const testBusybox: ImageFamily = {
   ...busybox,
   repository: 'registry.k8s.io/e2e-test-images/busybox',
-  tags: { versions: '1.29-1..4 1.36.1-1 1.37.0-1', exact: true, variants: [{ layers }] },
+  tags: { versions: '1.29-1..4 1.36.1-1 1.37.0-1..2', exact: true, variants: [{ layers }] },
 };
 
 /** Commands of every image with a shell. */

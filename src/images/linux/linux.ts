@@ -8,7 +8,7 @@ export const alpine: ImageFamily = {
   tags: {
     versions:
       '3.1.0..4 3.2.0..3 3.3.0..3 3.4.0..6 3.5.0..3 3.6.0..5 3.7.0..3 3.8.0..5 3.9.0..6 3.10.0..9 3.11.0..13 3.12.0..12 3.13.0..12 3.14.0..10 3.15.0..11 3.16.0..9 3.17.0..10 3.18.0..12 3.19.0..9 3.20.0..8 3.21.0..5 3.22.0..2',
-    newer: '3.22.* 3.23.* 3.24.*',
+    newer: '3.21.* 3.22.* 3.23.* 3.24.*',
     variants: [{ layers: [3_800_000] }],
   },
 };
@@ -19,6 +19,7 @@ export const bash: ImageFamily = {
   config: { entrypoint: ['docker-entrypoint.sh'], cmd: ['bash'] },
   tags: {
     versions: '3.2.57 4.0.44 4.1.17 4.2.53 4.3.48 4.4.23 5.0.18 5.1.16 5.2.0..37 5.3.0..3',
+    newer: '5.3.*',
     variants: [{ layers: [3_800_000, 3_100_000, 340] }],
   },
 };
@@ -39,7 +40,7 @@ export const fedora: ImageFamily = {
   repository: 'docker.io/library/fedora',
   program: 'debian',
   config: { cmd: ['/bin/bash'] },
-  tags: { versions: '26..43', variants: [{ layers: [57_600_000] }] },
+  tags: { versions: '26..43', newer: '44.* 45.*', variants: [{ layers: [57_600_000] }] },
 };
 
 /** Has `dig` and `nslookup`. */
@@ -55,7 +56,7 @@ export const ubuntu: ImageFamily = {
   program: 'debian',
   config: { cmd: ['/bin/bash'] },
   tags: {
-    versions: '14.04 16.04 18.04 20.04 22.04 24.04 25.04 25.10',
+    versions: '14.04 16.04 18.04 20.04 22.04 24.04 25.04 25.10 26.04 26.10',
     names: {
       latest: '24.04',
       trusty: '14.04',
@@ -66,6 +67,8 @@ export const ubuntu: ImageFamily = {
       noble: '24.04',
       plucky: '25.04',
       questing: '25.10',
+      resolute: '26.04',
+      stonking: '26.10',
     },
     exact: true,
     variants: [{ layers: [29_720_000] }],
@@ -96,9 +99,13 @@ const linux = (name: string, versions: string, size: number, program = 'debian')
 /** Further distributions, and images with tools for people who look for errors. */
 export const otherLinux: readonly ImageFamily[] = [
   linux('almalinux', '8.* 9.* 10.*', 70),
-  linux('amazonlinux', '1 2 2023 latest', 62),
+  linux('amazonlinux', '1 2 2.* 2023 2023.* latest', 62),
   linux('archlinux', 'base base-devel latest', 150),
-  linux('buildpack-deps', 'bionic focal jammy noble buster bullseye bookworm curl latest', 320),
+  linux(
+    'buildpack-deps',
+    '22.04 24.04 26.04 26.10 bionic focal jammy noble resolute buster bullseye bookworm trixie curl latest',
+    320,
+  ),
   linux('centos', '6.* 7.* 8.* centos6 centos7 centos8 latest', 76),
   linux('opensuse/leap', '15.* latest', 47),
   linux('oraclelinux', '7.* 8.* 9.* 10.*', 90),
@@ -175,7 +182,7 @@ export const otherLinux: readonly ImageFamily[] = [
     })),
   ]),
   ...['alt', 'cirros', 'mageia', 'sl', 'neurodebian', 'ros', 'clearlinux', 'euleros'].map((name) =>
-    linux(name, '0.* 1.* 2.* 3.* 4.* 5.* 6.* 7.* 8.* 9.* noetic humble jazzy latest', 60),
+    linux(name, '0.* 1.* 2.* 3.* 4.* 5.* 6.* 7.* 8.* 9.* 10.* noetic humble jazzy latest', 60),
   ),
   linux('ghcr.io/nicolaka/netshoot', 'v0.* latest', 190, 'dnsutils'),
   linux('giantswarm/tiny-tools', '3.* latest', 20, 'dnsutils'),

@@ -1,6 +1,7 @@
 /**
  * Images whose programs Kubarium does not run. Each row is `names | tags | ports | size in MB | user`.
  * Tags have the form of `TagRule.versions`, and `ANY` means the tags that most projects use.
+ * The last tag of a row is `latest`. New tags go before it, so that stored runs keep their image.
  * A port may come from a variable. `-` means no port, and `ends` means a tool that does its work and ends. The default user is root.
  */
 export const TABLE = `
@@ -15,7 +16,7 @@ acmecorp/catalog akamai/testing devopsjourney1/mysample devopsjourney1/mywebapp 
 activepieces/activepieces advplyr/audiobookshelf corentinth/it-tools eshopdapr/basket.api eshopdapr/blazor.client | ANY | 80 | 90
 actualbudget/actual-server | ANY | 5006 | 40
 adguard/adguardhome | ANY | 3000 80 53 | 25
-adminer | 4.2.5 4.3.0..1 4.6.0..3 4.7.0..9 4.8.0..1 4.17.1 5.0.6 5.1.1 5.2.1 5.3.0 5.4.1 | 8080 | 40
+adminer | 4.2.5 4.3.0..1 4.6.0..3 4.7.0..9 4.8.0..1 4.17.1 5.0.6 5.1.1 5.2.1 5.3.0 5.5.* 6.* 5.4.1 | 8080 | 40
 adobe/s3mock fsouza/fake-gcs-server roribio16/alpine-sqs stripe/stripe-mock | ANY | 9090 4443 12111 9324 9325 | 15
 adongy/hostname-docker bitnami/express bitnami/rails dapriosamples/hello-k8s-node dapriosamples/hello-k8s-python | ANY | 3000 | 15
 adv4000/k8sphp backdrop devopsedu/webapp diouxx/glpi discourse/base discourse/discourse dolibarr/dolibarr espocrm/espocrm friendica | ANY | 80 | 160
@@ -192,7 +193,7 @@ containersol/k8s-deployment-strategies | ANY | 8080 8086 | 90
 containous/jaeger mockoon/cli quay.io/goswagger/swagger stoplight/prism | ANY | 16686 4010 3000 8080 | 15
 containrrr/watchtower crazymax/diun pyouroboros/ouroboros qmcgaw/gluetun quay.io/openshift-examples/hello-openshift | ANY | 8080 8888 | 15
 coturn/coturn | 4.* latest | 3478 | 40
-couchbase couchbase/server | 5.* 6.* 7.* community enterprise latest | 8091 8092 8093 11210 | 40
+couchbase couchbase/server | 5.* 6.* 7.* 8.* community enterprise latest | 8091 8092 8093 11210 | 40
 couchdb | 1.* 2.* 3.* | 5984 | 40
 countly/countly-server | ANY | 80 | 200
 cr.l5d.io/linkerd/controller cr.l5d.io/linkerd/metrics-api cr.l5d.io/linkerd/policy-controller cr.l5d.io/linkerd/proxy | ANY | 9990 8084 4191 | 30
@@ -624,7 +625,7 @@ neo4j | 3.* 4.* 5.* 202*.* | 7474 7687 | 40
 netdata/netdata | ANY | 19999 | 15
 newrelic/infrastructure-k8s | 1.* 2.* 3.* latest | - | 40
 newrelic/newrelic-fluentbit-output newrelic/nri-kubernetes quay.io/signalfx/splunk-otel-collector splunk/fluentd-hec | ANY | 8080 | 30
-nextcloud | 15.* 18.* 20.* 21.* 22.* 23.* 24.* 25.* 26.* 27.* 28.* 29.* 30.* 31.* 32.* | 80 | 180
+nextcloud | 15.* 18.* 20.* 21.* 22.* 23.* 24.* 25.* 26.* 27.* 28.* 29.* 30.* 31.* 33.* 34.* 32.* | 80 | 180
 nginx/nginx-ingress | ANY | 80 443 8081 | 15
 nginxdemos/hello | 0.2 0.3 0.4 plain-text latest | 80 | 40
 nginxdemos/nginx-hello | plain-text latest | 8080 | 40
@@ -767,7 +768,7 @@ rancher/system-upgrade-controller | ANY | 10250 443 | 15
 rayproject/ray | 1.* 2.* nightly*.* latest*.* latest | 8265 6379 10001 8000 52365 8080 | 900
 redis/redisinsight redislabs/redisinsight | ANY | 5540 8001 | 90
 rediscommander/redis-commander | latest | 8081 | 40
-redmine | 3.* 4.* 5.* 6.* | 3000 | 40
+redmine | 3.* 4.* 5.* 7.* 6.* | 3000 | 40
 redpandadata/console | ANY | 8080 | 40
 registry.istio.io/release/install-cni registry.istio.io/release/ztunnel | ANY | 8000 15021 | 30
 registry.istio.io/release/tcp-echo-server | 1.* latest | 9000 9001 9002 | 40
@@ -803,7 +804,7 @@ registry.k8s.io/sig-storage/livenessprobe-amd64 registry.k8s.io/sig-storage/smbp
 registry.k8s.io/sig-storage/nfs-provisioner registry.k8s.io/sig-storage/nfsplugin registry.k8s.io/sig-storage/snapshot-controller | ANY | 8080 | 15
 registry.k8s.io/spark | ANY | 7077 8080 8081 | 400
 registry.k8s.io/update-demo sammy/nodejs-image-demo sevenajay/mario snormore/hello-go techiescamp/vote-app unit | ANY | 80 8080 | 15
-registry.rocket.chat/rocketchat/rocket.chat rocket.chat rocketchat/rocket.chat | 3.* 4.* 5.* 6.* 7.* latest | \${PORT:-3000} | 40
+registry.rocket.chat/rocketchat/rocket.chat rocket.chat rocketchat/rocket.chat | 3.* 4.* 5.* 6.* 7.* 8.* latest | \${PORT:-3000} | 40
 registry.supertokens.io/supertokens/supertokens-mysql registry.supertokens.io/supertokens/supertokens-postgresql | ANY | 3567 | 90
 releases-docker.jfrog.io/jfrog/artifactory-oss | 7.* latest | 8081 8082 | 40
 requarks/wiki | 2.* latest | \${PORT:-3000} | 40
@@ -844,7 +845,7 @@ signoz/frontend signoz/query-service signoz/signoz | ANY | 8080 3301 | 90
 silverbulletmd/silverbullet standardnotes/server triliumnext/notes triliumnext/trilium | ANY | 3000 8080 | 90
 sjhudson/flask-mongo | ANY | 80 5000 8080 | 15
 softwaremill/elasticmq softwaremill/elasticmq-native | ANY | 9324 9325 | 15
-solr | 6.* 7.* 8.* 9.* | 8983 | 40
+solr | 6.* 7.* 8.* 10.* 9.* | 8983 | 40
 sonarqube | 7.* 8.* 9.* 10.* lts lts-community community latest | 9000 | 400
 sonatype/nexus3 | 3.* latest | 8081 | 300 | 200
 splunk/splunk splunk/universalforwarder | ANY | 8000 8088 8089 9997 | 400
@@ -911,7 +912,7 @@ us-central1-docker.pkg.dev/bank-of-anthos-ci/bank-of-anthos/loadgenerator | v0.*
 us-central1-docker.pkg.dev/bank-of-anthos-ci/bank-of-anthos/transactionhistory | v0.* v1.* latest | \${PORT:-8080} | 40
 us-central1-docker.pkg.dev/bank-of-anthos-ci/bank-of-anthos/userservice | v0.* v1.* latest | \${PORT:-8080} | 40
 us-docker.pkg.dev/cloudrun/container/hello | latest | \${PORT:-8080} | 40
-varnish | 6.* 7.* 8.* stable fresh latest | 80 | 40
+varnish | 6.* 7.* 8.* 9.* stable fresh latest | 80 | 40
 vaultwarden/server | 1.* latest | \${ROCKET_PORT:-80} | 40
 vectorim/element-web | ANY | 80 | 90
 velero/velero | v1.* latest main | - | 40

@@ -1,4 +1,5 @@
 import { busybox } from '../linux/busybox.ts';
+import { dnsutils } from '../linux/linux.ts';
 import { httpd } from '../web/httpd/image.ts';
 import type { ImageFamily } from '../../oci/image.ts';
 import { perl } from '../languages/perl.ts';
@@ -16,7 +17,7 @@ const agnhost: ImageFamily = {
   program: 'agnhost',
   usage: { memory: 6 },
   config: { entrypoint: ['/agnhost'], cmd: ['pause'] },
-  tags: { versions: '2.0..59', exact: true, variants: [{ layers: [3_600_000, 51_200_000] }] },
+  tags: { versions: '2.0..62 2.63.0', exact: true, variants: [{ layers: [3_600_000, 51_200_000] }] },
 };
 
 /** The documentation's guide about debugging Services uses it. */
@@ -29,8 +30,9 @@ const serveHostname: ImageFamily = {
 
 export const endToEnd: readonly ImageFamily[] = [
   agnhost,
+  copy('glibc-dns-testing', '2.0.0', dnsutils),
   copy('httpd', '2.4.38-1..4 2.4.39-1..4', httpd),
-  copy('nonroot', '1.0..4', busybox, { cmd: ['sh'], user: '1234' }),
+  copy('nonroot', '1.0..5', busybox, { cmd: ['sh'], user: '1234' }),
   copy('perl', '5.26', perl),
   serveHostname,
 ];
