@@ -16,6 +16,8 @@ const FEATURES = {
   ConfigzTypeMeta: '1.36',
   /** PodReadyToStartContainers becomes True before the images are pulled. */
   EarlySandboxReady: '1.36',
+  /** Nodes declare it. Simulated streams are the same either way. */
+  ExtendWebSocketsToKubelet: '1.36',
   /** ImageLocality counts image volumes. */
   ImageVolumeLocality: '1.36',
   /** spec.resources can be resized, and a Pod's status has its total resources. */
@@ -30,6 +32,8 @@ const FEATURES = {
   NonNegativeImageGCAge: '1.36',
   /** A restart rule can restart the whole Pod in place. */
   RestartAllContainersOnContainerExits: '1.36',
+  /** The scheduler tries devices in the order of their driver, pool and ResourceSlice names. */
+  SortedDevicePools: '1.36',
 
   // kubectl and Helm
 

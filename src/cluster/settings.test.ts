@@ -1,5 +1,6 @@
 // Each setting of a component works, gives a warning, or stops the component.
 import { describe, expect, it } from 'vitest';
+import { packageVersionPath } from '../api/releases.ts';
 import { chooseControllers } from '../client/controller/controller-choice.ts';
 import { CONTROLLERS } from '../control-plane/kube-controller-manager/controllers/index.ts';
 import { MILLISECOND, SECOND, type JsonObject } from '../sim/env.ts';
@@ -20,14 +21,17 @@ const NEEDED: Readonly<Record<string, readonly string[]>> = {
 const VARIABLES = { KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_PORT: '6443' };
 
 /** Starts a component alone. The file `/file` has the given text. */
-async function start(program: string, line: string, file = 'text', variables: JsonObject = {}) {
+async function start(program: string, line: string, file = 'text', variables: JsonObject = {}, version = '1.35') {
   const argv = [...(NEEDED[program] ?? []), ...line.split(' ').filter((word) => word !== '')];
   const files = {
     '/file': file,
+    [packageVersionPath('kubelet')]: version,
     '/etc/containerd/config.toml': file,
     '/kubeconfig': 'server: https://127.0.0.1:6443\n',
   };
-  const run = { [program]: { argv, env: { ...VARIABLES, ...variables } } };
+  const run = {
+    [program]: { argv, ...(program.startsWith('kube-') && { version }), env: { ...VARIABLES, ...variables } },
+  };
   const sim = createSim({ programs, hosts: [{ name: 'host', files, run }] });
   await sim.runFor(200 * MILLISECOND);
   const notes = sim.notes('setting.ignored');
@@ -210,5 +214,22 @@ describe('a setting works', () => {
       'replicationcontroller-controller',
     ]);
     expect(namesOf('deployment,nodelifecycle')).toEqual(['deployment-controller', 'node-lifecycle-controller']);
+  });
+});
+
+describe("settings follow the component's own version", () => {
+  it.each([
+    ['kubelet', '--feature-gates=GitRepoVolumeDriver=true', '1.36', 'feature is locked to false'],
+    ['kubelet', '--feature-gates=ImageVolume=false', '1.36', 'feature is locked to true'],
+    ['kubelet', '--minimum-image-ttl-duration=-1m', '1.36', 'imageMinimumGCAge -1m0s must not be negative'],
+    ['kube-scheduler', '--feature-gates=TopologyAwareHints=true', '1.36', 'unrecognized feature gate'],
+    ['kube-scheduler', '--feature-gates=AtomicFIFO=true', '1.35', 'unrecognized feature gate'],
+    ['kube-controller-manager', '--concurrent-resourceclaim-syncs=9', '1.35', 'unknown flag'],
+  ])('%s %s fails only on %s', async (program, line, failing, message) => {
+    for (const version of ['1.35', '1.36']) {
+      const { runs, log } = await start(program, line, '', {}, version);
+      expect(runs).toBe(version !== failing);
+      expect(log.includes(message)).toBe(version === failing);
+    }
   });
 });

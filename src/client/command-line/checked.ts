@@ -11,6 +11,8 @@ export function checked(settings: Settings, program: Program, parse?: (text: str
   const flagTable = parseTable(settings.flags);
   const fieldTable = parseTable(settings.fields ?? '');
   return (env) => {
+    const { version } = env.args;
+    if (typeof version === 'string') env.trace({ type: 'version', program: settings.component, version });
     if (env.args['argv'] === undefined) return program(env);
     const { flags, strays } = flagsOf(argvOf(env.args), flagTable);
     const argv = flags.map(({ name, value }) => `--${name}=${value}`);

@@ -1,16 +1,8 @@
 // Kubarium behaves as the default of each feature gate says. No gate changes that.
+import type { KubernetesRelease } from '../../api/releases.ts';
 import { quote } from '../../api/status.ts';
+import { GATE_STATES, settingChanges, type Gates } from './setting-changes.ts';
 import { boolText } from './settings.ts';
-
-/** Names of gates by their default. */
-interface Gates {
-  readonly on: string;
-  readonly off: string;
-  /** They are on, and users cannot turn them off. */
-  readonly locked: string;
-  /** Deprecated gates, and those that set other gates. Both values give a warning. */
-  readonly other: string;
-}
 
 const KUBERNETES: Gates = {
   on: `
@@ -80,7 +72,6 @@ const KUBERNETES: Gates = {
 const ETCD: Gates = {
   on: 'InitialCorruptCheck TxnModeWriteWithSharedBuffer',
   off: 'AllAlpha CompactHashCheck LeaseCheckpoint LeaseCheckpointPersist SetMemberLocalAddr StopGRPCServiceOnDefrag',
-  locked: '',
   other: 'AllBeta',
 };
 
@@ -88,8 +79,9 @@ const ETCD: Gates = {
 export function reviewGates(
   component: string,
   text: string,
+  release: KubernetesRelease,
 ): { readonly error?: string; readonly changed: readonly string[] } {
-  const gates = component === 'etcd' ? ETCD : KUBERNETES;
+  const tables = component === 'etcd' ? [ETCD] : [KUBERNETES, ...settingChanges(release).map(({ gates }) => gates)];
   const changed: string[] = [];
   const refused = (error: string) => ({ error, changed: [] });
   for (const pair of text.split(',').filter((each) => each.trim() !== '')) {
@@ -100,13 +92,14 @@ export function reviewGates(
       return refused(
         `invalid value of ${name}=${given}, err: strconv.ParseBool: parsing ${quote(given)}: invalid syntax`,
       );
-    const kind = (['on', 'off', 'locked', 'other'] as const).find(
-      (each) => name !== '' && gates[each].split(/\s+/).includes(name),
-    );
-    if (kind === undefined) return refused(`unrecognized feature gate: ${name}`);
-    if (kind === 'locked' && value === 'false')
-      return refused(`cannot set feature gate ${name} to false, feature is locked to true`);
-    if (kind === 'other' || (kind === 'off') === (value === 'true')) changed.push(`${name}=${value}`);
+    const state = tables
+      .flatMap((gates) => GATE_STATES.filter((state) => name !== '' && gates[state]?.split(/\s+/).includes(name)))
+      .at(-1);
+    if (state === undefined || state === 'removed') return refused(`unrecognized feature gate: ${name}`);
+    const byDefault = String(state === 'on' || state === 'locked');
+    if ((state === 'locked' || state === 'lockedOff') && value !== byDefault)
+      return refused(`cannot set feature gate ${name} to ${value}, feature is locked to ${byDefault}`);
+    if (state === 'other' || value !== byDefault) changed.push(`${name}=${value}`);
   }
   return { changed };
 }

@@ -1,5 +1,8 @@
-/** The flags of the components, as their `--help` lists them. */
-export const KNOWN_FLAGS: Readonly<Record<string, string>> = {
+import type { KubernetesRelease } from '../../api/releases.ts';
+import { settingChanges } from './setting-changes.ts';
+
+/** The flags of the oldest release's components, as their `--help` lists them. */
+const KNOWN_FLAGS: Readonly<Record<string, string>> = {
   'kube-apiserver': `
     admission-control admission-control-config-file advertise-address aggregator-reject-forwarding-redirect
     allow-metric-labels allow-metric-labels-manifest allow-privileged anonymous-auth api-audiences
@@ -173,3 +176,8 @@ export const KNOWN_FLAGS: Readonly<Record<string, string>> = {
     strict-reconfig-check tls-max-version tls-min-version trusted-ca-file unsafe-no-fsync v v2-deprecation version vv
     wal-dir warning-apply-duration warning-unary-request-duration watch-progress-notify-interval`,
 };
+
+export function knownFlags(component: string, release: KubernetesRelease): readonly string[] | undefined {
+  const added = settingChanges(release).flatMap(({ newFlags }) => newFlags[component]?.split(' ') ?? []);
+  return KNOWN_FLAGS[component]?.trim().split(/\s+/).concat(added);
+}

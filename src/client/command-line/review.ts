@@ -1,10 +1,11 @@
 // Decides about settings that are not plainly simulated: the component stops, or it warns and starts.
+import { imageRelease, packageRelease, type KubernetesRelease } from '../../api/releases.ts';
 import { quote } from '../../api/status.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import type { Env } from '../../sim/env.ts';
 import { logText } from '../klog.ts';
 import { reviewGates } from './feature-gates.ts';
-import { KNOWN_FLAGS } from './known-flags.ts';
+import { knownFlags } from './known-flags.ts';
 import { missingFile } from './missing-file.ts';
 import { hasType, isSimulated, klog, reportIgnored, type Setting, type Settings } from './settings.ts';
 
@@ -13,10 +14,11 @@ export { readYaml } from '../../lib/yaml/index.ts';
 /** Returns false if the component must not start. It has then printed the reason. */
 export function review(env: Env, settings: Settings, given: readonly Setting[], strays: readonly string[]): boolean {
   const { component, log = klog } = settings;
+  const release = component === 'kubelet' ? packageRelease(env.disk, component) : imageRelease(env);
   const open = given.filter((setting) => !isSimulated(env, setting));
-  const gates = open.filter(isGates).map((setting) => ({ setting, ...reviewGates(component, setting.value) }));
+  const gates = open.filter(isGates).map((setting) => ({ setting, ...reviewGates(component, setting.value, release) }));
   const usage =
-    unknownFlag(component, open) ??
+    unknownFlag(component, open, release) ??
     firstOf(open, wrongValue) ??
     firstOf(gates, ({ error }) => error) ??
     (strays.length === 0
@@ -64,8 +66,8 @@ function reasonOf({ rule }: Setting): string | undefined {
 }
 
 /** Without the list of a component's flags, a wrong name gives only a warning. */
-function unknownFlag(component: string, settings: readonly Setting[]): string | undefined {
-  const known = KNOWN_FLAGS[component]?.split(/\s+/);
+function unknownFlag(component: string, settings: readonly Setting[], release: KubernetesRelease): string | undefined {
+  const known = knownFlags(component, release);
   const unknown = settings.find(
     ({ origin, name, rule }) => origin === 'flag' && rule === undefined && known?.includes(name) === false,
   );

@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { DeleteObjectOptions, PatchType } from '../client.ts';
 import type { Client } from '../client.ts';
 import type { EventRecorder, Informers, Key, Limits, ObjectRef } from '../contract.ts';
@@ -74,6 +75,8 @@ export interface Request<T, M> {
   /** Monotonic time for observations. */
   readonly uptime: Micros;
   readonly flags: Flags;
+  /** The controller manager's release. Default: that of IMPLIED_VERSION. */
+  readonly release?: KubernetesRelease;
   /** The text of the file that a flag names. Undefined: the flag or the file is missing. */
   fileOf(flag: string): string | undefined;
   /** The hash that a replayed recording had in the place of this one. Default: the same. */

@@ -1,3 +1,4 @@
+import { imageRelease } from '../../api/releases.ts';
 import { aliasOf } from '../../sim/choices.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Informer, Key } from '../contract.ts';
@@ -23,6 +24,7 @@ export function controller<T extends KubeObject, M>(spec: Controller<T, M>): Con
 function start<T extends KubeObject, M>(spec: Controller<T, M>, context: ControllerContext): void {
   const { env, informers, cache, flags } = context;
   const { batch = 0 } = spec;
+  const release = imageRelease(env);
   const memories = new Map<Key, M>();
   const watchEvents = new Samples();
   const actions = new Samples();
@@ -51,6 +53,7 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
       now: env.now(),
       uptime: env.uptime(),
       flags,
+      release,
       fileOf: (flag) => env.disk.read(flags.get(flag) ?? ''),
       aliasOf: (hash) => aliasOf(env.choices, hash),
     };

@@ -76,6 +76,8 @@ function nodeEvents(node: Node, old: Node | undefined): ClusterEvent[] {
   if (!deepEqual(old.spec.taints, node.spec.taints) || old.spec.unschedulable !== node.spec.unschedulable)
     events.push('Node/UpdateTaint');
   if (!deepEqual(old.status?.allocatable, node.status?.allocatable)) events.push('Node/UpdateAllocatable');
+  if (!deepEqual(old.status?.declaredFeatures, node.status?.declaredFeatures))
+    events.push('Node/UpdateDeclaredFeature');
   return events;
 }
 

@@ -1,3 +1,4 @@
+import { IMPLIED_VERSION, RELEASES } from '../../api/releases.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Informer, Informers } from '../../client/contract.ts';
 import { createFakeClock } from '../../client/fake-clock.ts';
@@ -19,6 +20,7 @@ export function fakeHandle(...objects: readonly KubeObject[]): Handle {
     whenSynced: (then) => then(),
   };
   return {
+    release: RELEASES[IMPLIED_VERSION],
     env: createFakeClock().env,
     client: {
       get: offline,

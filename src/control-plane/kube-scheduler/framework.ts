@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { KubeObject, Node, Pod } from '../../api/types.gen.ts';
 import type { Client } from '../../client/client.ts';
 import type { EventRecorder, Informers } from '../../client/contract.ts';
@@ -26,6 +27,7 @@ export type ClusterEvent =
   | 'Node/UpdateLabel'
   | 'Node/UpdateTaint'
   | 'Node/UpdateAllocatable'
+  | 'Node/UpdateDeclaredFeature'
   | 'AssignedPod/Add'
   | 'AssignedPod/UpdateLabel'
   | 'AssignedPod/ScaleDown'
@@ -79,6 +81,7 @@ export const MAX_NODE_SCORE = 100;
 
 /** What plugins may use. Upstream calls it framework.Handle. */
 export interface Handle {
+  readonly release: KubernetesRelease;
   readonly env: Env;
   readonly client: Client;
   readonly informers: Informers;

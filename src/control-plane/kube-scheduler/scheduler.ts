@@ -1,3 +1,4 @@
+import { imageRelease } from '../../api/releases.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Client } from '../../client/client.ts';
 import type { EventRecorder, Informers } from '../../client/contract.ts';
@@ -41,7 +42,7 @@ export function createScheduler(
   const partsOf = new Map(
     profiles.map((profile): [string, Parts] => {
       const recorder = recorderOf(profile.schedulerName);
-      const handle: Handle = { env, client, informers, recorder, nominator };
+      const handle: Handle = { release: imageRelease(env), env, client, informers, recorder, nominator };
       return [profile.schedulerName, { ...handle, pods, cache, queue, plugins: pluginsOf(handle, profile) }];
     }),
   );

@@ -1,6 +1,7 @@
 import { headerName } from '../../lib/http-text.ts';
 import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
+import { distributionFiles } from '../../unix/distribution.ts';
 import type { Command } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { flag } from '../common/server.ts';
@@ -101,13 +102,20 @@ const goproxy: ServiceSpec = {
 };
 
 /** Source: kubernetes/kubernetes, html/data.json in test/images/kitten and test/images/nautilus. */
-const updateDemo = (image: string): ServiceSpec => ({
-  port: 80,
-  routes: {
-    '/data.json': () => ({ type: 'application/json', text: `${JSON.stringify({ image }, null, 2)}\n` }),
-    '/': ({ task }) => standInPage(task, 'Kubarium has only /data.json of this image. This page is a stand-in.'),
-  },
-});
+function updateDemo(image: string): ImageContent {
+  const data = `${JSON.stringify({ image }, null, 2)}\n`;
+  const service: ServiceSpec = {
+    port: 80,
+    routes: {
+      '/data.json': () => ({ type: 'application/json', text: data }),
+      '/': ({ task }) => standInPage(task, 'Kubarium has only /data.json of this image. This page is a stand-in.'),
+    },
+  };
+  return {
+    ...serviceImage('/test-webserver', service),
+    files: { ...distributionFiles('alpine', '3.22.2'), '/data.json': data },
+  };
+}
 
 /** Source: the task "Connect a Frontend to a Backend Using Services" and its frontend-nginx.conf. */
 const helloBackend: ServiceSpec = { port: 80, routes: { '*': () => json({ message: 'Hello' }) } };
@@ -188,11 +196,11 @@ export const services: Readonly<Record<string, ImageContent>> = {
   'hello-world': serviceImage('/hello', hello),
   helloworld: serviceImage('python gunicorn', helloworld, SHELL_TOOLS),
   'hpa-example': serviceImage('apache2-foreground', phpApache, DEBIAN_COMMANDS),
-  kitten: serviceImage('/test-webserver', updateDemo('kitten.jpg')),
+  kitten: updateDemo('kitten.jpg'),
   kubia: serviceImage('node', kubia(Infinity), DEBIAN_COMMANDS),
   'kubia-unhealthy': serviceImage('node', kubia(5), DEBIAN_COMMANDS),
   liveness: serviceImage('/server', { port: 8080, routes: { '/healthz': liveness } }, SHELL_TOOLS),
-  nautilus: serviceImage('/test-webserver', updateDemo('nautilus.jpg')),
+  nautilus: updateDemo('nautilus.jpg'),
   'webapp-color': serviceImage('python python3', webappColor, SHELL_TOOLS),
   whalesay: serviceImage('cowsay /usr/games/cowsay', whalesay, DEBIAN_COMMANDS),
 };

@@ -1,7 +1,9 @@
 // Resize of a running pod. Models pkg/kubelet/allocation.
-import { podCondition } from '../../api/pods.ts';
-import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { Container, Pod, PodCondition, ResourceRequirements } from '../../api/types.gen.ts';
+import { hasFeature } from '../../api/features.ts';
+import type { KubernetesRelease } from '../../api/releases.ts';
+import { podCondition, podLimitAmounts, podRequestAmounts } from '../../api/pods.ts';
+import { formatQuantity, quantityMilliValue, quantityValue, type Amount } from '../../api/quantity.ts';
+import type { Container, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '../../api/types.gen.ts';
 import { deepEqual } from '../../lib/json.ts';
 import { formatTime } from '../../lib/time.ts';
 import type { GroupLimits } from '../../sim/resources.ts';
@@ -14,7 +16,9 @@ import { cgroupParent } from './qos.ts';
 import { killContainer } from './run-pod.ts';
 import { findContainer, type RuntimeStatus } from './runtime-status.ts';
 
+/** By container name, or POD_LEVEL for spec.resources. */
 type Amounts = ReadonlyMap<string, ResourceRequirements | undefined>;
+const POD_LEVEL = '';
 const PENDING = 'PodResizePending';
 
 /** What each pod was promised on this node. A pod's new wishes count when the node has room for them. */
@@ -23,12 +27,17 @@ export class Allocations implements PodAllocations {
   readonly #pending = new Map<string, PodCondition>();
   /** Pods whose containers do not have their new resources yet. */
   readonly #resizing = new Set<string>();
+  readonly #release: KubernetesRelease;
+
+  constructor(release: KubernetesRelease) {
+    this.#release = release;
+  }
 
   /** Returns the pod with the resources that it has, and takes its new wishes if they fit. */
   update(kubelet: Kubelet, pod: Pod): Pod {
     const uid = uidOf(pod);
-    const had = this.#byPod.get(uid) ?? promisedBefore(pod);
-    const wanted: Amounts = new Map(pod.spec.containers.map(({ name, resources }) => [name, resources]));
+    const had = this.#byPod.get(uid) ?? promisedBefore(this.#release, pod);
+    const wanted = resizableAmounts(this.#release, pod.spec);
     if (had === undefined || deepEqual([...had], [...wanted])) {
       this.#byPod.set(uid, wanted);
       this.#pending.delete(uid);
@@ -61,8 +70,14 @@ export class Allocations implements PodAllocations {
   allocated(pod: Pod): Pod {
     const uid = uidOf(pod);
     const had =
-      this.#pending.has(uid) || !this.#byPod.has(uid) ? (this.#byPod.get(uid) ?? promisedBefore(pod)) : undefined;
+      this.#pending.has(uid) || !this.#byPod.has(uid)
+        ? (this.#byPod.get(uid) ?? promisedBefore(this.#release, pod))
+        : undefined;
     return had === undefined ? pod : withResources(pod, had);
+  }
+
+  isResizing(uid: string): boolean {
+    return this.#resizing.has(uid);
   }
 
   /** The containers have the resources that the pod was promised. */
@@ -96,14 +111,46 @@ export class Allocations implements PodAllocations {
 }
 
 /** The resources that an earlier kubelet gave to a pod whose resize still waits. Upstream keeps them in a file. */
-function promisedBefore(pod: Pod): Amounts | undefined {
+function promisedBefore(release: KubernetesRelease, pod: Pod): Amounts | undefined {
   if (podCondition(pod, PENDING) === undefined) return undefined;
-  return new Map((pod.status?.containerStatuses ?? []).map(({ name, resources }) => [name, resources]));
+  const { containerStatuses = [], initContainerStatuses = [], resources } = pod.status ?? {};
+  const podLevel = pod.spec.resources === undefined || resources === undefined ? {} : { resources };
+  return resizableAmounts(release, {
+    containers: containerStatuses,
+    initContainers: initContainerStatuses,
+    ...podLevel,
+  });
+}
+
+function resizableAmounts(release: KubernetesRelease, spec: PodSpec): Amounts {
+  const init = hasFeature(release, 'InPlacePodVerticalScalingInitContainers') ? (spec.initContainers ?? []) : [];
+  const amounts = new Map([...init, ...spec.containers].map(({ name, resources }) => [name, resources]));
+  if (hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling')) amounts.set(POD_LEVEL, spec.resources);
+  return amounts;
+}
+
+/** The Pod's totals. It has a limit only if spec.resources or every container sets one. */
+export function podResourceStatus({ spec }: Pod): Pick<PodStatus, 'allocatedResources' | 'resources'> {
+  const isLimited = (name: string): boolean =>
+    spec.resources?.limits?.[name] !== undefined ||
+    [...(spec.initContainers ?? []), ...spec.containers].every(
+      ({ resources }) => resources?.limits?.[name] !== undefined,
+    );
+  const format = (amounts: readonly (readonly [string, Amount])[]) =>
+    amounts.length === 0
+      ? undefined
+      : Object.fromEntries(amounts.map(([name, amount]) => [name, formatQuantity(amount)]));
+  const requests = format([...podRequestAmounts(spec)]);
+  const limits = format([...podLimitAmounts(spec)].filter(([name]) => isLimited(name)));
+  return {
+    ...(requests && { allocatedResources: requests }),
+    resources: { ...(limits && { limits }), ...(requests && { requests }) },
+  };
 }
 
 /** Models pkg/kubelet/events/resize.go. */
 function report(
-  { recorder }: Kubelet,
+  { recorder, config }: Kubelet,
   pod: Pod,
   type: 'Normal' | 'Warning',
   reason: string,
@@ -113,7 +160,7 @@ function report(
   const summary = (containers: readonly Container[] = []) =>
     containers.length === 0 ? undefined : containers.map(({ name, resources = {} }) => ({ name, resources }));
   const text = JSON.stringify({
-    initContainers: summary(pod.spec.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always')),
+    initContainers: summary(resizableInitContainers(config.release, pod)),
     containers: summary(pod.spec.containers),
     generation: pod.metadata.generation ?? 1,
     error,
@@ -154,12 +201,23 @@ function refusalOf(kubelet: Kubelet, pod: Pod, present: Pod): Refusal | undefine
 }
 
 function withResources(pod: Pod, amounts: Amounts): Pod {
-  const containers = pod.spec.containers.map((container) => {
-    const { resources: _wanted, ...rest } = container;
-    const resources = amounts.get(container.name);
+  const replace = <T extends Container | PodSpec>({ resources: _, ...rest }: T, key: string) => {
+    const resources = amounts.get(key);
     return resources === undefined ? rest : { ...rest, resources };
-  });
-  return { ...pod, spec: { ...pod.spec, containers } };
+  };
+  const containers = pod.spec.containers.map((container) => replace(container, container.name));
+  const initContainers = pod.spec.initContainers?.map((container) =>
+    amounts.has(container.name) ? replace(container, container.name) : container,
+  );
+  const spec = amounts.has(POD_LEVEL) ? replace(pod.spec, POD_LEVEL) : pod.spec;
+  return { ...pod, spec: { ...spec, containers, ...(initContainers && { initContainers }) } };
+}
+
+function resizableInitContainers(release: KubernetesRelease, { spec }: Pod): readonly Container[] {
+  const { initContainers = [] } = spec;
+  return hasFeature(release, 'InPlacePodVerticalScalingInitContainers')
+    ? initContainers
+    : initContainers.filter(isRestartableInit);
 }
 
 /** Whether a changed resource needs a new start of the container, because of its resizePolicy. */
@@ -175,14 +233,22 @@ function needsRestart(container: Container, has: GroupLimits, wants: GroupLimits
 export async function resizeContainers(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus): Promise<void> {
   const { env, cri } = kubelet;
   let isComplete = true;
-  for (const container of [...(pod.spec.initContainers ?? []).filter(isRestartableInit), ...pod.spec.containers]) {
+  // A new Pod-level request changes only the Pod's cgroup, which the runtime updates along with a container.
+  const resizesPod = pod.spec.resources !== undefined && kubelet.allocations.isResizing(uidOf(pod));
+  const init = resizableInitContainers(kubelet.config.release, pod).filter(
+    (container) =>
+      isRestartableInit(container) || findContainer(runtime, container.name)?.state === 'CONTAINER_RUNNING',
+  );
+  const isInitializing = !init.every(isRestartableInit);
+  for (const container of [...init, ...pod.spec.containers]) {
     const current = findContainer(runtime, container.name);
+    if (current === undefined && isInitializing) continue;
     if (current?.state !== 'CONTAINER_RUNNING') {
       isComplete = false;
       continue;
     }
     const [has, wants] = [limitsOf(env.disk, current.id), groupLimits(container, pod)];
-    if (has.cpu === wants.cpu && has.memory === wants.memory && has.weight === wants.weight) continue;
+    if (!resizesPod && has.cpu === wants.cpu && has.memory === wants.memory && has.weight === wants.weight) continue;
     if (needsRestart(container, has, wants)) {
       isComplete = false;
       const message = `Container ${container.name} resize requires restart`;

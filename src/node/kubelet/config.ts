@@ -1,3 +1,4 @@
+import { hasFeature } from '../../api/features.ts';
 import { packageRelease, type KubernetesRelease } from '../../api/releases.ts';
 import { DISK_SIZE } from '../../sim/disk-space.ts';
 import { CORES, MEMORY_SIZE } from '../../sim/hardware.ts';
@@ -5,7 +6,7 @@ import type { Taint } from '../../api/types.gen.ts';
 import { TAINT_UNINITIALIZED } from '../../api/taints.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
-import { parseDuration } from '../../lib/duration.ts';
+import { formatDuration, parseDuration } from '../../lib/duration.ts';
 import type { Disk, Env, Micros } from '../../sim/env.ts';
 import { ConfigurationError, withConfigurationFile } from './configuration-file.ts';
 
@@ -83,12 +84,13 @@ type ConfigSource = Pick<Env, 'args' | 'host' | 'ip'> & { readonly disk: Pick<Di
 
 export function parseConfig(env: ConfigSource): KubeletConfig {
   const flags = withConfigurationFile(env.disk, parseFlags(argvOf(env.args)));
+  const release = packageRelease(env.disk, 'kubelet');
   const cloudProvider = flags.get('cloud-provider') ?? '';
   const cpu = flags.get('capacity-cpu') ?? String(CORES);
   const podsPerCore = flags.int('pods-per-core', 0);
   const maxPods = flags.int('max-pods', 110);
   return {
-    release: packageRelease(env.disk, 'kubelet'),
+    release,
     nodeName: flags.get('hostname-override') ?? flags.get('node-name') ?? env.host,
     nodeIp: flags.get('node-ip') ?? env.ip,
     kubeconfig: flags.get('kubeconfig') ?? '/etc/kubernetes/kubelet.conf',
@@ -118,7 +120,7 @@ export function parseConfig(env: ConfigSource): KubeletConfig {
       memory: reserved(flags, 'memory', quantityValue),
       'ephemeral-storage': reserved(flags, 'ephemeral-storage', quantityValue),
     },
-    imageGc: imageGcOf(flags),
+    imageGc: imageGcOf(flags, release),
     containerLogs: {
       maxSize: quantityValue(flags.get('container-log-max-size') ?? '10Mi'),
       maxFiles: flags.int('container-log-max-files', 5),
@@ -138,16 +140,24 @@ export function parseConfig(env: ConfigSource): KubeletConfig {
   };
 }
 
-function imageGcOf(flags: Flags): KubeletConfig['imageGc'] {
+const invalidConfiguration = (problem: string): ConfigurationError =>
+  new ConfigurationError(
+    `failed to validate kubelet configuration, error: invalid configuration: ${problem}, path: &TypeMeta{Kind:,APIVersion:,}`,
+  );
+
+function imageGcOf(flags: Flags, release: KubernetesRelease): KubeletConfig['imageGc'] {
   const [high, low] = [flags.int('image-gc-high-threshold', 85), flags.int('image-gc-low-threshold', 80)];
   if (low >= high)
-    throw new ConfigurationError(
-      `failed to validate kubelet configuration, error: invalid configuration: imageGCLowThresholdPercent (--image-gc-low-threshold) ${low} must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) ${high}, path: &TypeMeta{Kind:,APIVersion:,}`,
+    throw invalidConfiguration(
+      `imageGCLowThresholdPercent (--image-gc-low-threshold) ${low} must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) ${high}`,
     );
+  const minimumAge = parseDuration(flags.get('minimum-image-ttl-duration') ?? '2m');
+  if (minimumAge < 0 && hasFeature(release, 'NonNegativeImageGCAge'))
+    throw invalidConfiguration(`imageMinimumGCAge ${formatDuration(minimumAge)} must not be negative`);
   return {
     high,
     low,
-    minimumAge: parseDuration(flags.get('minimum-image-ttl-duration') ?? '2m'),
+    minimumAge,
     maximumAge: parseDuration(flags.get('image-maximum-gc-age') ?? '0s'),
   };
 }

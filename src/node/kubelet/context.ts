@@ -84,6 +84,7 @@ export interface PodAllocations {
   pending(uid: string): PodCondition | undefined;
   deferred(): readonly string[];
   allocated(pod: Pod): Pod;
+  isResizing(uid: string): boolean;
   complete(kubelet: Kubelet, pod: Pod): void;
   forget(uid: string): void;
 }

@@ -55,6 +55,7 @@ function start(env: Env): void {
   const config = configOf(env);
   if (config === undefined) return env.exit(1);
   logInfo(env, 'server.go:525', 'Kubelet version', { kubeletVersion: config.release.gitVersion });
+  env.trace({ type: 'version', program: 'kubelet', version: config.release.gitVersion });
   if (env.disk.read(config.bootstrapKubeconfig) === undefined) {
     const connection = run(env, config, connectionIn(env.disk, config.kubeconfig));
     if (config.kubeconfig !== '') keepCertificate(env, config, connection);
@@ -148,7 +149,7 @@ function run(env: Env, config: KubeletConfig, api: Connection): RestClient {
     imageCollector: new ImageCollector({ env, cri, pleg, recorder, config }),
     eviction: new EvictionManager(env, config.eviction),
     shutdown: new NodeShutdown(env, config),
-    allocations: new Allocations(),
+    allocations: new Allocations(config.release),
     dra: new DraManager(env, client, config.nodeName),
     restartBackOff: new BackOff(env, 10 * SECOND, config.maxContainerBackOff),
     waitReasons: new Map(),

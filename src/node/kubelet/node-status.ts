@@ -1,3 +1,5 @@
+import { hasFeature } from '../../api/features.ts';
+import { declaredFeatures } from '../../api/node-features.ts';
 import { KERNEL_RELEASE } from '../../sim/hardware.ts';
 import type { ContainerImage, Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import { Ports } from '../../api/ports.ts';
@@ -102,6 +104,9 @@ export function nodeStatus(facts: NodeFacts, old: NodeStatus | undefined): NodeS
       { name: 'runc', features: { recursiveReadOnlyMounts: true, userNamespaces: true } },
     ],
     features: { supplementalGroupsPolicy: true },
+    ...(hasFeature(config.release, 'NodeDeclaredFeatures')
+      ? { declaredFeatures: declaredFeatures(config.release) }
+      : {}),
     ...(facts.volumesInUse === undefined ? {} : { volumesInUse: facts.volumesInUse }),
   };
 }

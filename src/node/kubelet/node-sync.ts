@@ -398,7 +398,8 @@ function patchOf(before: NodeStatus | undefined, after: NodeStatus): Readonly<Re
   const gone = Object.keys(before?.allocatable ?? {}).filter((name) => after.allocatable?.[name] === undefined);
   if (gone.length > 0)
     patch['allocatable'] = { ...after.allocatable, ...Object.fromEntries(gone.map((name) => [name, null])) };
-  if (before?.volumesInUse !== undefined && after.volumesInUse === undefined) patch['volumesInUse'] = null;
+  for (const key of ['volumesInUse', 'declaredFeatures'] as const)
+    if (before?.[key] !== undefined && after[key] === undefined) patch[key] = null;
   return { ...patch, conditions: (after.conditions ?? []).filter(({ type }) => own.has(type)) };
 }
 

@@ -5,6 +5,8 @@ import type { Micros } from '../../sim/env.ts';
 import { isRestartableInit } from './format.ts';
 import { podIpOf, type RuntimeStatus } from './runtime-status.ts';
 
+export const RESTARTING_ALL = 'AllContainersRestarting';
+
 /** Conditions in the order of the kubelet's report. */
 export const KUBELET_CONDITIONS: readonly string[] = [
   'PodReadyToStartContainers',
@@ -12,6 +14,7 @@ export const KUBELET_CONDITIONS: readonly string[] = [
   'Ready',
   'ContainersReady',
   'PodScheduled',
+  RESTARTING_ALL,
 ];
 
 /** Adds the kubelet's own conditions. */
@@ -47,7 +50,7 @@ export function withConditions(pod: Pod, status: PodStatus, runtime: RuntimeStat
   return { ...status, conditions: [...others, ...own] };
 }
 
-function withKubeletCondition(
+export function withKubeletCondition(
   conditions: readonly PodCondition[],
   next: PodCondition,
   now: Micros,

@@ -6,7 +6,7 @@ import { formatTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { WaitReason } from './context.ts';
 import { ephemeralContainers, isRestartableInit } from './format.ts';
-import { restartsAfter } from './restart-policy.ts';
+import { RESET_REASON, restartsAfter } from './restart-policy.ts';
 import { podIpOf, restartCountOf, type RuntimeStatus } from './runtime-status.ts';
 
 /** The sources of a pod's status. */
@@ -19,6 +19,8 @@ export interface StatusInput {
   readonly now: Micros;
   /** The pod has ended and will not restart. */
   readonly terminal: boolean;
+  /** A container's lastState outlives the removal of the container that it describes. */
+  readonly keepsLastState?: boolean;
   waitReason(container: string): WaitReason | undefined;
   terminationMessage(container: Container, status: RuntimeContainer): string;
 }
@@ -152,9 +154,14 @@ function containerStatus(
 }
 
 /** An ended pod still reports the container before the last one, although the kubelet has removed it. */
-function stateBefore({ terminal }: StatusInput, before: ContainerStatus | undefined, current: string): ContainerState {
+function stateBefore(
+  { terminal, keepsLastState }: StatusInput,
+  before: ContainerStatus | undefined,
+  current: string,
+): ContainerState {
   const { lastState = {} } = before ?? {};
-  return terminal && lastState.terminated?.containerID !== current ? lastState : {};
+  if (keepsLastState && before?.state?.terminated !== undefined && before.containerID !== current) return before.state;
+  return (terminal || keepsLastState) && lastState.terminated?.containerID !== current ? lastState : {};
 }
 
 function withoutContainer(
@@ -260,7 +267,7 @@ export function phaseOf(
       continue;
     }
     const ended = status?.state?.terminated ?? status?.lastState?.terminated;
-    if (status?.state?.running !== undefined || ended === undefined) pendingInit++;
+    if (status?.state?.running !== undefined || ended === undefined || ended.reason === RESET_REASON) pendingInit++;
     else if (ended.exitCode !== 0) {
       failedInit++;
       if (status?.state?.waiting !== undefined || restartPolicy !== 'Never') pendingInit++;
@@ -295,5 +302,5 @@ export function phaseOf(
 function restarts(pod: Pod, container: Container, statuses: readonly ContainerStatus[]): boolean {
   const status = statuses.find(({ name }) => name === container.name);
   const ended = status?.state?.terminated ?? status?.lastState?.terminated;
-  return ended === undefined || restartsAfter(pod, container, ended.exitCode);
+  return ended === undefined || ended.reason === RESET_REASON || restartsAfter(pod, container, ended.exitCode);
 }

@@ -1,3 +1,5 @@
+import { conditionOf } from '../../api/conditions.ts';
+import { hasFeature } from '../../api/features.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import type { ContainerStatus } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
@@ -24,7 +26,9 @@ import {
   uidOf,
 } from './format.ts';
 import { runHook } from './hooks.ts';
+import { withKubeletCondition } from './pod-conditions.ts';
 import type { SyncResult } from './pod-workers.ts';
+import { RESET_REASON } from './restart-policy.ts';
 import { handlerOf, RuntimeClassError } from './runtime-class.ts';
 import { noteStep } from './step-note.ts';
 import { mountedImages } from './volumes/image.ts';
@@ -56,6 +60,8 @@ export async function runPod(kubelet: Kubelet, pod: Pod, status: RuntimeStatus):
   }
   const sandbox = await ensureSandbox(kubelet, pod, status, actions);
   if ('error' in sandbox) return sandbox;
+  if (actions.createSandbox && hasFeature(kubelet.config.release, 'EarlySandboxReady'))
+    reportSandboxReady(kubelet, pod);
   const results: SyncResult[] = [];
   for (const container of [
     ...actions.ephemeralContainersToStart,
@@ -65,6 +71,15 @@ export async function runPod(kubelet: Kubelet, pod: Pod, status: RuntimeStatus):
     results.push(await startWithBackOff(kubelet, pod, container, status, sandbox));
   }
   return mergeResults(results);
+}
+
+/** Models Kubelet.OnPodSandboxReady. */
+function reportSandboxReady({ env, statuses }: Kubelet, pod: Pod): void {
+  const status = statuses.get(uidOf(pod));
+  const condition = conditionOf(status?.conditions, 'PodReadyToStartContainers');
+  if (condition === undefined) return;
+  const conditions = withKubeletCondition(status?.conditions ?? [], { ...condition, status: 'True' }, env.now());
+  statuses.set(pod, { ...status, conditions });
 }
 
 function mergeResults(results: readonly SyncResult[]): SyncResult {
@@ -175,7 +190,7 @@ async function startContainer(
     ({ image } = pulled);
   }
   const config = sandboxConfig(kubelet, pod, sandbox.attempt);
-  const restartCount = nextRestartCount(pod, container, status);
+  const restartCount = countAfterReset(kubelet, pod, container) ?? nextRestartCount(pod, container, status);
   let containerId: string;
   try {
     const facts = { podIp: sandbox.ip, hostIp: kubelet.config.nodeIp };
@@ -217,6 +232,15 @@ async function startContainer(
     reason: 'Unknown',
   });
   return { reason: 'PostStartHookError', message: problem, backOff: false };
+}
+
+/** RestartAllContainers has already counted this start in the Pod's status. */
+function countAfterReset({ statuses }: Kubelet, pod: Pod, container: Container): number | undefined {
+  const { initContainerStatuses = [], containerStatuses = [] } = statuses.get(uidOf(pod)) ?? {};
+  const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
+  return status?.lastState?.terminated?.reason === RESET_REASON && status.containerID === undefined
+    ? status.restartCount
+    : undefined;
 }
 
 /** Continues the count from the runtime, or from the API's status if the runtime has no record. */

@@ -1,9 +1,12 @@
+import { isConditionTrue } from '../../api/conditions.ts';
+import { hasFeature } from '../../api/features.ts';
+import { hasRestartAllRule } from '../../api/node-features.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import type { ContainerStatus as RuntimeContainer } from '../../api/protocols/cri.ts';
 import type { Container, Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
 import { parseTime } from '../../lib/time.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { resizeContainers } from './allocation.ts';
+import { podResourceStatus, resizeContainers } from './allocation.ts';
 import { terminationLogPath } from './container-config.ts';
 import { containerLogPath, removePodLogs } from './container-logs.ts';
 import type { Kubelet } from './context.ts';
@@ -11,11 +14,12 @@ import { RuntimeFailure } from './cri-client.ts';
 import { isMirrorOf } from './pod-store.ts';
 import { createMirrorPod, deleteMirrorPod } from './mirror-pods.ts';
 import { isStatic, podRef, uidOf } from './format.ts';
-import { withConditions } from './pod-conditions.ts';
-import { generateStatus } from './pod-status.ts';
+import { RESTARTING_ALL, withConditions } from './pod-conditions.ts';
+import { generateStatus, type StatusInput } from './pod-status.ts';
 import type { PodHandlers, PodWorker } from './pod-workers.ts';
 import { checkPullSecrets } from './pull-login.ts';
-import { killPod, runPod } from './run-pod.ts';
+import { containersToReset, withRestartProgress } from './restart-all.ts';
+import { killContainer, killPod, runPod } from './run-pod.ts';
 import { restartCountOf, type RuntimeStatus } from './runtime-status.ts';
 import { mountVolumes, removePodDirectory, tearDownVolumes } from './volumes/manager.ts';
 import { unmountClaims } from './volumes/persistent.ts';
@@ -63,8 +67,26 @@ async function sync(
   }
   if (pod.spec.imagePullSecrets !== undefined) await checkPullSecrets(kubelet, pod);
   kubelet.probes.addPod(pod);
+  if (canRestartAll(kubelet, pod) && isConditionTrue(status.conditions, RESTARTING_ALL)) {
+    await resetContainers(kubelet, pod, runtime);
+    // The PLEG reports no event for a removed container.
+    worker.wake();
+    return { terminal: false };
+  }
   await resizeContainers(kubelet, pod, runtime);
   return { ...(await runPod(kubelet, pod, runtime)), terminal: false };
+}
+
+const canRestartAll = ({ config }: Kubelet, { spec }: Pod): boolean =>
+  hasFeature(config.release, 'RestartAllContainersOnContainerExits') && hasRestartAllRule(spec);
+
+/** Skips the preStop hooks and the grace period, and keeps the log files. */
+async function resetContainers(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus): Promise<void> {
+  for (const { id, state, metadata } of containersToReset(pod, runtime)) {
+    if (state !== 'CONTAINER_EXITED')
+      await killContainer(kubelet, pod, runtime, id, { name: metadata.name, message: 'killing', reason: 'Unknown' }, 0);
+    await kubelet.cri.call('removeContainer', { containerId: id });
+  }
 }
 
 const DEADLINE_EXCEEDED = 'Pod was active on the node longer than the specified deadline';
@@ -115,16 +137,21 @@ export function statusOf(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus, ter
   const uid = uidOf(pod);
   const apiStatus = isStatic(pod) ? mirroredStatus(kubelet, pod) : pod.status;
   const old = statuses.get(uid) ?? apiStatus ?? {};
-  const generated = generateStatus({
+  const input: StatusInput = {
     pod,
     old: mergeConditions(old, apiStatus),
     runtime,
     nodeIp: config.nodeIp,
     now: env.now(),
     terminal,
+    keepsLastState: hasFeature(config.release, 'RestartAllContainersOnContainerExits'),
     waitReason: (container) => kubelet.waitReasons.get(`${uid}_${container}`),
     terminationMessage: (container, status) => terminationMessage(kubelet, uid, container, status),
-  });
+  };
+  let generated = generateStatus(input);
+  if (canRestartAll(kubelet, pod)) generated = withRestartProgress(generated, input);
+  if (hasFeature(config.release, 'InPlacePodLevelResourcesVerticalScaling'))
+    generated = { ...generated, ...podResourceStatus(pod) };
   const status = withConditions(pod, probes.applyTo(pod, generated), runtime, env.now());
   const isLate = old.phase !== 'Succeeded' && timeLeft(kubelet, pod, status) <= 0;
   // Upstream reports the missed deadline with each status.

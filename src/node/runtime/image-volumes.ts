@@ -1,6 +1,9 @@
 import type { Mount } from '../../api/protocols/cri.ts';
+import { contentFiles, originOf } from '../../oci/catalogue.ts';
 import type { Env } from '../../sim/env.ts';
+import { distributionOf } from '../../unix/distribution.ts';
 import type { MountPoint } from '../../unix/file-system.ts';
+import { systemFiles } from './container/container.ts';
 import { CriFailure } from './cri-error.ts';
 import type { ImageStore } from './image-store.ts';
 
@@ -26,12 +29,16 @@ export async function mountPoints(env: Env, images: ImageStore, mounts: readonly
 export async function unpack({ disk, load }: Env, images: ImageStore, name: string): Promise<string> {
   const found = images.find(name);
   if (found === undefined) throw new CriFailure('NotFound', `image "${name}": not found`);
-  const { family } = found.entry;
+  const { family, release } = found.entry;
   const folder = `${SNAPSHOTS}/${found.image.id.replace(/^sha256:/, '')}/fs`;
   if (disk.list(`${folder}/`).length > 0) return folder;
   const content =
     family.ownWorker === undefined ? await images.catalogue.contentOf({ load }, family.program) : undefined;
-  for (const [path, text] of Object.entries({ ...content?.files, ...family.config.files }))
-    disk.write(folder + path, text);
+  const files = {
+    ...systemFiles(content?.commands ?? {}, distributionOf(family.repository, release.tags[0] ?? '', release.version)),
+    ...contentFiles(content, originOf(family), release.version),
+    ...family.config.files,
+  };
+  for (const [path, text] of Object.entries(files)) disk.write(folder + path, text);
   return folder;
 }

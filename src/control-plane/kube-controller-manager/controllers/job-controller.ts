@@ -1,4 +1,6 @@
 // Models pkg/controller/job.
+import { hasFeature } from '../../../api/features.ts';
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from '../../../api/releases.ts';
 import { conditionOf, isConditionTrue, withCondition } from '../../../api/conditions.ts';
 import { controllerOf } from '../../../api/owner-references.ts';
 import { isPodReady } from '../../../api/pods.ts';
@@ -52,6 +54,7 @@ export function reconcileJob({
   cache,
   memory,
   now,
+  release = RELEASES[IMPLIED_VERSION],
 }: Request<Job, FailureRecord>): Plan<FailureRecord> {
   const orphans = orphansOf(cache, key, job?.metadata.uid).map(removeFinalizer);
   if (job === undefined) return { writes: orphans };
@@ -61,7 +64,7 @@ export function reconcileJob({
   });
   if (isFinished(job)) return { writes: [...orphans, ...claimed.filter(isTracked).map(removeFinalizer)] };
   const state = stateOf(job, claimed, now, memory);
-  const { writes, again } = syncJob(state);
+  const { writes, again } = syncJob(state, release);
   const deadline = untilDeadline(job, now);
   const waits = [again, deadline === 0 ? undefined : deadline].filter((wait) => wait !== undefined);
   return {
@@ -89,7 +92,7 @@ interface Step {
   readonly again?: Micros;
 }
 
-function syncJob(state: JobState): Step {
+function syncJob(state: JobState, release: KubernetesRelease): Step {
   const { job, active, ready, terminating, now } = state;
   const startTime = job.status?.startTime ?? (job.spec.suspend === true ? undefined : formatTime(now));
   const conditions = job.status?.conditions ?? [];
@@ -117,7 +120,12 @@ function syncJob(state: JobState): Step {
     return { writes: track(state, counts, conditions, startTime, done) };
   }
   const suspension = suspensionOf(job, now);
-  const status = track(state, counts, suspension.conditions, suspension.startTime ?? startTime, undefined);
+  const clearsStart =
+    job.spec.suspend === true &&
+    !isConditionTrue(conditions, 'Suspended') &&
+    hasFeature(release, 'MutableSchedulingDirectivesForSuspendedJobs');
+  const nextStart = clearsStart ? undefined : (suspension.startTime ?? startTime);
+  const status = track(state, counts, suspension.conditions, nextStart, undefined);
   const refused = track(state, { ...counts, active: active.length }, conditions, startTime, undefined);
   return {
     writes: [

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import type { Handle, PluginArgs, SchedulerPlugin } from '../framework.ts';
 import { defaultBinder } from './default-binder/default-binder.ts';
 import { defaultPreemption } from './default-preemption/default-preemption.ts';
@@ -5,6 +6,7 @@ import { dynamicResources } from './dynamic-resources/dynamic-resources.ts';
 import { imageLocality } from './image-locality/image-locality.ts';
 import { interPodAffinity } from './inter-pod-affinity/inter-pod-affinity.ts';
 import { nodeAffinity } from './node-affinity/node-affinity.ts';
+import { nodeDeclaredFeatures } from './node-declared-features/node-declared-features.ts';
 import { nodeName } from './node-name/node-name.ts';
 import { nodePorts } from './node-ports/node-ports.ts';
 import { nodeResourcesBalancedAllocation } from './node-resources-balanced-allocation/node-resources-balanced-allocation.ts';
@@ -38,7 +40,8 @@ export const createPlugins = (
   interPodAffinity(handle, args['InterPodAffinity']),
   dynamicResources(handle),
   defaultPreemption(handle, args['DefaultPreemption']),
-  nodeResourcesBalancedAllocation,
-  imageLocality,
+  nodeResourcesBalancedAllocation(handle),
+  imageLocality(handle),
   defaultBinder(handle),
+  ...(hasFeature(handle.release, 'NodeDeclaredFeatures') ? [nodeDeclaredFeatures] : []),
 ];

@@ -1,5 +1,6 @@
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { ADMISSION_PLUGIN_NAMES, DEFAULT_PLUGIN_NAMES } from '../../../api/admission-plugins.ts';
-import { KNOWN_FLAGS } from '../../../client/command-line/known-flags.ts';
+import { knownFlags } from '../../../client/command-line/known-flags.ts';
 import { sortedStrings } from '../../../lib/order.ts';
 
 const ON = DEFAULT_PLUGIN_NAMES.join(', ');
@@ -22,8 +23,8 @@ const TEXTS: Readonly<Record<string, readonly [type: string, text: string]>> = {
 };
 
 /** The flags of a component. */
-export function componentHelp(name: string): string {
-  const flags = (KNOWN_FLAGS[name] ?? 'help version').trim().split(/\s+/);
+export function componentHelp(name: string, release: KubernetesRelease): string {
+  const flags = knownFlags(name, release) ?? ['help', 'version'];
   const rows = flags.map((flag): readonly [string, string] => {
     const [type, text] = TEXTS[flag] ?? ['', flag === 'help' ? `help for ${name}` : ''];
     return [`${flag === 'help' ? '  -h, ' : '      '}--${flag}${type === '' ? '' : ` ${type}`}`, text];

@@ -1,4 +1,5 @@
 // Programs that `kubectl exec` can run in the images of the cluster's components. Their first processes have workers of their own.
+import { imageRelease } from '../../../api/releases.ts';
 import { buildOf, coreDnsBanner } from '../../../client/builds.ts';
 import { etcdctlCommand } from '../../../cli/etcdctl/command.ts';
 import { NETWORK_TOOLS } from '../../../os/network-tools.ts';
@@ -19,7 +20,8 @@ const component =
   async (task) => {
     const [flag = ''] = task.argv.slice(1);
     if (/^--?version$/.test(flag)) await task.print(versionText(task.context.version ?? ''));
-    else if (/^(-h|--help)$/.test(flag)) await task.print(componentHelp(name));
+    else if (/^(-h|--help)$/.test(flag))
+      await task.print(componentHelp(name, imageRelease({ args: { version: task.context.version } })));
     else {
       await task.printError(`${name}: the address is already in use\n`);
       return 1;

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import { Ports } from '../../../api/ports.ts';
 import { formatQuantity } from '../../../api/quantity.ts';
 import { formatDuration } from '../../../lib/duration.ts';
@@ -78,6 +79,9 @@ export function configz(config: KubeletConfig): JsonObject {
   const { hard, soft, softGrace, maxPodGrace, transition } = config.eviction;
   return {
     kubeletconfig: {
+      ...(hasFeature(config.release, 'ConfigzTypeMeta')
+        ? { kind: 'KubeletConfiguration', apiVersion: 'kubelet.config.k8s.io/v1beta1' }
+        : {}),
       ...DEFAULTS,
       staticPodPath: config.manifestPath,
       authentication: {

@@ -58,9 +58,14 @@ export async function mountVolumes(
   }
 }
 
+/** Upstream kept this text when it locked the gate. */
+const GIT_REPO_DISABLED =
+  'git-repo volume plugin has been disabled; if necessary, it may be re-enabled by enabling the feature-gate `GitRepoVolumeDriver`';
+
 type Problem = VolumeError | ClaimError | NotAttached;
 
 async function setUp(kubelet: Kubelet, pod: Pod, volume: Volume): Promise<Problem | undefined> {
+  if (volume.gitRepo !== undefined) return new VolumeError(GIT_REPO_DISABLED);
   const plugin = pluginOf(volume);
   const isClaimed = claimNameOf(pod, volume) !== undefined;
   if (plugin === undefined && !isClaimed) return new VolumeError('no volume plugin matched');

@@ -75,7 +75,7 @@ export function containerSocket(id: string): string {
 
 export function imageFiles(content: ImageContent, args: ContainerArgs): Map<string, string> {
   const files = {
-    ...systemFiles(content.commands, args),
+    ...systemFiles(content.commands, args.distribution),
     ...contentFiles(content, args.workload.origin, args.version),
     ...args.files,
   };
@@ -239,7 +239,10 @@ function rootDirectories(commands: CommandTable): readonly string[] {
 }
 
 /** Without a known distribution or a package manager, an image doesn't say what it is. */
-function systemFiles(commands: CommandTable, { distribution }: ContainerArgs): Readonly<Record<string, string>> {
+export function systemFiles(
+  commands: CommandTable,
+  distribution: ContainerArgs['distribution'],
+): Readonly<Record<string, string>> {
   if (distribution === undefined && !('apk' in commands) && !('apt' in commands)) return {};
   return distributionFiles(...(distribution ?? ('apt-get' in commands ? DEBIAN : ALPINE)));
 }

@@ -10,7 +10,7 @@ import { ignoreFailure } from '../../ignore-failure.ts';
 import { AssumedClaims } from './assumed-claims.ts';
 import { bindClaim } from './bind-claim.ts';
 import { lateAllocate, loadAllocator } from './late-allocator.ts';
-import { completeSlices, deviceKey, devicesOn } from './pools.ts';
+import { completeSlices, deviceKey, devicesOn, inAllocationOrder } from './pools.ts';
 
 /** What the plugin finds out once per cycle, and what its filters add. */
 interface State {
@@ -105,7 +105,7 @@ export function dynamicResources(handle: Handle): SchedulerPlugin {
       }
       cycle.set(state, {
         claims: found,
-        slices: completeSlices(slices.list()),
+        slices: inAllocationOrder(completeSlices(slices.list()), handle.release),
         allocated: claims.allocatedDevices(),
         found: new Map(),
         unavailable: new Set(),

@@ -1,4 +1,7 @@
 // The devices that a node can use. Models GatherPools of k8s.io/dynamic-resource-allocation/structured.
+import { hasFeature } from '../../../../api/features.ts';
+import type { KubernetesRelease } from '../../../../api/releases.ts';
+import { sortBy } from '../../../../lib/order.ts';
 import { matchesTerm } from '../../../../api/node-affinity.ts';
 import type { Device, Node, NodeSelector, ResourceSlice } from '../../../../api/types.gen.ts';
 
@@ -25,6 +28,19 @@ export function completeSlices(slices: readonly ResourceSlice[]): readonly Resou
     pools.set(key, pool.generation > newest ? [slice] : [...known, slice]);
   }
   return [...pools.values()].filter((pool) => pool.length === Number(pool[0]?.spec.pool.resourceSliceCount)).flat();
+}
+
+export function inAllocationOrder(
+  slices: readonly ResourceSlice[],
+  release: KubernetesRelease,
+): readonly ResourceSlice[] {
+  if (!hasFeature(release, 'SortedDevicePools')) return slices;
+  return sortBy(
+    slices,
+    ({ spec }) => spec.driver,
+    ({ spec }) => spec.pool.name,
+    ({ metadata }) => metadata.name,
+  );
 }
 
 export function devicesOn(node: Node, slices: readonly ResourceSlice[]): readonly PoolDevice[] {

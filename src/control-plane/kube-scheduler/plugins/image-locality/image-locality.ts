@@ -1,6 +1,7 @@
+import { hasFeature } from '../../../../api/features.ts';
 import type { Pod } from '../../../../api/types.gen.ts';
 import type { StateKey } from '../../cycle-state.ts';
-import { MAX_NODE_SCORE, type SchedulerPlugin } from '../../framework.ts';
+import { MAX_NODE_SCORE, type Handle, type SchedulerPlugin } from '../../framework.ts';
 import type { Snapshot } from '../../snapshot.ts';
 
 const MB = 1024 * 1024;
@@ -15,7 +16,7 @@ interface State {
 const key: StateKey<State> = { name: 'ImageLocality' };
 
 /** Models pkg/scheduler/framework/plugins/imagelocality. */
-export const imageLocality: SchedulerPlugin = {
+export const imageLocality = ({ release }: Handle): SchedulerPlugin => ({
   name: 'ImageLocality',
   weight: 1,
   wakesOn: [],
@@ -28,7 +29,9 @@ export const imageLocality: SchedulerPlugin = {
     const state = cycle.get(key);
     if (state === undefined) return 0;
     const images = imagesOf(pod);
-    const sum = images.reduce((bytes, image) => {
+    const volumes = hasFeature(release, 'ImageVolumeLocality') ? (pod.spec.volumes ?? []) : [];
+    const mounted = volumes.flatMap(({ image }) => image?.reference ?? []).map(normalized);
+    const sum = [...images, ...mounted].reduce((bytes, image) => {
       const size = node.images.get(image);
       return size === undefined ? bytes : bytes + Math.trunc(size * ((state.holders.get(image) ?? 0) / state.total));
     }, 0);
@@ -36,7 +39,7 @@ export const imageLocality: SchedulerPlugin = {
     const bounded = Math.min(Math.max(sum, MIN_THRESHOLD), max);
     return Math.trunc((MAX_NODE_SCORE * (bounded - MIN_THRESHOLD)) / (max - MIN_THRESHOLD));
   },
-};
+});
 
 /** Image names with registry and tag, as in the node's status. */
 function imagesOf(pod: Pod): string[] {
