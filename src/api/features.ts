@@ -4,7 +4,12 @@ import { RELEASES, type KubernetesRelease, type MinorVersion } from './releases.
 /** The first version with each behaviour. It has the name of upstream's feature gate, if there is one. */
 const FEATURES = {
   // Admission
+  /** The API server mutates objects with CEL policies. */
   MutatingAdmissionPolicy: '1.36',
+  /** Admission rejects a resize that exceeds the Node's allocatable resources. */
+  PodResizeValidator: '1.36',
+  /** The flags accept the admission plugins of PodGroups, which do nothing while their feature gates are off. */
+  PodGroupAdmissionPlugins: '1.36',
 
   // The API
   StrictIPCIDRValidation: '1.36',

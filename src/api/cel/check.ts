@@ -12,6 +12,7 @@ import {
   type Field,
   type Issue,
   type Loop,
+  type StructOf,
 } from './syntax.ts';
 import { succeeds, typeOf } from './values.ts';
 
@@ -47,6 +48,10 @@ export function objectOf(type: string, fields: Readonly<Record<string, Declared 
   const known = new Map(Object.entries(fields).map(([name, of]) => [name, typeof of === 'string' ? { type: of } : of]));
   return { type, field: (name) => known.get(name) };
 }
+
+/** Declaring this name allows `Object{…}`, `JSONPatch{…}` and `jsonpatch.escapeKey`, which only mutations have. */
+export const PATCH_TYPES = '@patchTypes';
+const JSON_PATCH = objectOf('JSONPatch', { op: 'string', path: 'string', from: 'string', value: 'dyn' });
 
 /** `allowsBind`: Kubernetes has `cel.bind` only in the selectors of devices. */
 export function compile(given: string, variables: Declarations, allowsBind = false): Program | Problem {
@@ -115,6 +120,8 @@ class Checker {
         return listOf(this.#items(expression.items, scope, mayMix));
       case 'map':
         return mapOf(this.#items(expression.keys, scope, mayMix), this.#items(expression.values, scope, mayMix));
+      case 'struct':
+        return this.#struct(expression, scope);
       case 'call':
         return this.#call(expression, scope);
       case 'loop':
@@ -172,6 +179,24 @@ class Checker {
     return all ?? DYN;
   }
 
+  /** The fields of `Object` are only checked against the schema when the patch is applied. */
+  #struct({ type, fields, at }: StructOf, scope: Scope): Type {
+    if (!this.#variables.has(PATCH_TYPES) || !/^(?:JSONPatch$|Object(?:$|\.))/.test(type))
+      return this.#undeclared(type, at);
+    const struct: Declared = type === 'JSONPatch' ? JSON_PATCH : { type, field: () => ({ type: 'dyn' }) };
+    for (const { name, isOptional, value, at } of fields) {
+      const declared = struct.field?.(name);
+      const field = declared ? this.#typeOf(declared) : this.#refuse(at, `undefined field '${name}'`);
+      const [expected, actual] = [isOptional ? optionalOf(field) : field, this.check(value, scope)];
+      if (common(expected, actual) === undefined)
+        this.#refuse(
+          at,
+          `expected type of field '${name}' is '${this.nameOf(expected)}' but provided type is '${this.nameOf(actual)}'`,
+        );
+    }
+    return this.#typeOf(struct);
+  }
+
   #field({ of, name, mode, at }: Field, scope: Scope): Type {
     const outer = this.check(of, scope);
     const type = outer.kind === 'optional' ? contentOf(outer) : outer;
@@ -194,10 +219,19 @@ class Checker {
       args.forEach((arg, i) => this.#expectBool(arg, must(types[i])));
       return BOOL;
     }
+    if (this.#variables.has(PATCH_TYPES)) inferEmptyList(call, types);
+    else if (name === 'jsonpatch.escapeKey') return this.#undeclared('jsonpatch', at - name.length);
     if (!hasReceiver && /^[_@!-]/.test(name)) return operatorType(name, types) ?? this.#noOverload(name, at, types);
     if (!isFunction(name)) return this.#undeclared(name, at);
     if (!takesItems(name, contentOf(types[0] ?? DYN))) return this.#noOverload(name, at, types, hasReceiver);
     if (name === 'sum') call.itemType = contentOf(types[0] ?? DYN).name;
+    if (
+      name === 'flatten' &&
+      this.#variables.has(PATCH_TYPES) &&
+      types.length === 1 &&
+      types[0]?.valueType?.kind === 'list'
+    )
+      return types[0].valueType;
     this.#checkLiteral(call);
     return findFunction(name, hasReceiver, types)?.returnType ?? this.#noOverload(name, at, types, hasReceiver);
   }
@@ -244,6 +278,15 @@ class Checker {
     this.#expectBool(body, type);
     return name === 'filter' ? listOf(first) : BOOL;
   }
+}
+
+/** Gives `[]` the type of the other operand, so that `needed ? [JSONPatch{…}] : []` is a list of patches. */
+function inferEmptyList({ name, args }: Call, types: Type[]): void {
+  if (name !== '_?_:_' && name !== '_+_' && name !== 'orValue') return;
+  const empty = args.findLastIndex((arg) => arg.kind === 'list' && arg.items.length === 0);
+  const operand = types.findLast((_, i) => i !== empty) ?? DYN;
+  const other = name === 'orValue' ? contentOf(operand) : operand;
+  if (empty >= 0 && other.kind === 'list') types[empty] = other;
 }
 
 /** Some functions take only lists of numbers, or of values that have an order. */

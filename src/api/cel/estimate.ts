@@ -39,6 +39,8 @@ function estimate(expression: Expression, scope: Declarations): Estimate {
         30 + total(all([...expression.keys, ...expression.values])),
         { type: 'map', size: expression.keys.length },
       ];
+    case 'struct':
+      return [40 + total(all(expression.fields.map(({ value }) => value))), UNKNOWN];
     case 'call':
       return estimateCall(expression, all(expression.args));
     case 'loop':

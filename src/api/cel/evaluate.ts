@@ -6,7 +6,7 @@ import { CostError, metered, PER_CHARACTER, spend } from './cost.ts';
 import { requestResourceOf } from './functions/authorizer.ts';
 import { emptySum, sortedBy } from './functions/lists.ts';
 import { callFunction, callOperator } from './library.ts';
-import type { Call, Expression, Field, Loop } from './syntax.ts';
+import type { Call, Expression, Field, Loop, StructOf } from './syntax.ts';
 import {
   CelError,
   concat,
@@ -17,6 +17,7 @@ import {
   keyOf,
   noOverload,
   optionalOf,
+  Struct,
   typeValue,
   type Key,
   type List,
@@ -73,11 +74,26 @@ function compute(expression: Expression, variables: Variables): Value {
           valueOf(must(expression.values[i]), variables),
         ]),
       );
+    case 'struct':
+      return construct(expression, variables);
     case 'call':
       return call(expression, variables);
     case 'loop':
       return loop(expression, variables);
   }
+}
+
+function construct({ type, fields }: StructOf, variables: Variables): Struct {
+  spend(4);
+  const struct = new Struct(type);
+  for (const field of fields) {
+    const value = valueOf(field.value, variables);
+    if (!field.isOptional) struct.set(field.name, value);
+    else if (!isOptional(value))
+      throw new CelError(`cannot initialize optional entry '${field.name}' from non-optional value`);
+    else if (value.hasValue()) struct.set(field.name, value.value());
+  }
+  return struct;
 }
 
 function select({ name, mode }: Field, of: Value): Value {

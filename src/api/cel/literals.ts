@@ -17,6 +17,10 @@ export function maskRawStrings(text: string): string {
   );
 }
 
+/** Hides the contents of strings and comments, and keeps all offsets. */
+export const blankLiterals = (text: string): string =>
+  text.replace(TOKEN, (token) => (token.startsWith('//') ? ' ' : '"').repeat(token.length));
+
 /** The value of a valid literal with quotes. Undefined: the token is another literal. */
 export function quotedValue(token: string): Value | undefined {
   const [, bytes, raw, quote, body] = QUOTED.exec(token.replace(/\r\n?/g, '\n')) ?? [];

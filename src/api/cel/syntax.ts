@@ -3,9 +3,10 @@ import { ParseError, type ASTNode } from '@marcbachmann/cel-js';
 import { deeper, LimitError, MAX_DEPTH } from '../../lib/limits.ts';
 import { isFunction, MAX_NESTING, parseTree } from './library.ts';
 import { addLeadingZeros, maskRawStrings, quotedValue } from './literals.ts';
+import { maskStructs, type MaskedStructs } from './structs.ts';
 import { typeValue, type Value } from './values.ts';
 
-export type Expression = Literal | Name | Field | Call | Loop | ListOf | MapOf;
+export type Expression = Literal | Name | Field | Call | Loop | ListOf | MapOf | StructOf;
 interface Node<Kind> {
   readonly kind: Kind;
   readonly at: number;
@@ -14,6 +15,15 @@ type Literal = Node<'literal'> & { readonly value: Value };
 type Name = Node<'name'> & { readonly name: string };
 type ListOf = Node<'list'> & { readonly items: readonly Expression[] };
 type MapOf = Node<'map'> & { readonly keys: readonly Expression[]; readonly values: readonly Expression[] };
+/** `Object.spec{replicas: 3}` */
+export type StructOf = Node<'struct'> & { readonly type: string; readonly fields: readonly Initializer[] };
+interface Initializer {
+  readonly at: number;
+  readonly name: string;
+  /** `?name: value` sets the field only if the optional has a value. */
+  readonly isOptional: boolean;
+  readonly value: Expression;
+}
 export type Field = Node<'field'> & {
   readonly of: Expression;
   readonly name: string;
@@ -61,8 +71,9 @@ export function parse(text: string): Expression | Issue[] {
   // The library reads `!!!…` with a recursion that has no limit.
   if ((text.match(/[!-](?=\s*[!/-])/g) ?? []).length > 1000)
     return [{ at: -1, message: new LimitError(`${MAX_DEPTH} levels of nesting`).message }];
+  const structs = maskStructs(text);
   try {
-    return deeper(() => convertNode(parseTree(maskRawStrings(text)), text));
+    return deeper(() => convertNode(parseTree(maskRawStrings(structs.text)), text, structs));
   } catch (error) {
     if (error instanceof ParseError) return syntaxIssues(text, error);
     if (error instanceof IssueError) return [{ at: error.at, message: error.message }];
@@ -116,7 +127,7 @@ function syntaxIssues(text: string, { code, summary, range }: ParseError, mayRea
   if (!mayReadOn || !/^unexpected_character|^unterminated/.test(code)) return issues;
   const repaired = text.slice(0, at) + ' '.repeat(skipped.length) + text.slice(at + skipped.length);
   try {
-    parseTree(maskRawStrings(repaired));
+    parseTree(maskRawStrings(maskStructs(repaired).text));
     return issues;
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
@@ -142,8 +153,8 @@ function literal(at: number, value: Value): Literal {
 
 const TYPE_NAMES = /^(?:google\.protobuf\.(?:Duration|Timestamp)|net\.(?:IP|CIDR))$/;
 
-function convertNode(node: ASTNode, source: string): Expression {
-  const convert = (inner: ASTNode): Expression => deeper(() => convertNode(inner, source));
+function convertNode(node: ASTNode, source: string, structs: MaskedStructs): Expression {
+  const convert = (inner: ASTNode): Expression => deeper(() => convertNode(inner, source, structs));
   const at = node.start;
   switch (node.op) {
     case 'value':
@@ -158,13 +169,22 @@ function convertNode(node: ASTNode, source: string): Expression {
     }
     case 'list':
       return { kind: 'list', at, items: node.args.map(convert) };
-    case 'map':
+    case 'map': {
+      const type = structs.types.get(at);
+      if (type !== undefined)
+        return {
+          kind: 'struct',
+          at,
+          type,
+          fields: node.args.map(([key, value]) => initializer(key, source, convert(value))),
+        };
       return {
         kind: 'map',
         at,
         keys: node.args.map(([key]) => convert(key)),
         values: node.args.map(([, value]) => convert(value)),
       };
+    }
     case 'call':
       return functionCall(node.args[0], node.input.indexOf('(', at), node.args[1].map(convert));
     case 'rcall':
@@ -183,6 +203,17 @@ function convertNode(node: ASTNode, source: string): Expression {
       return operator(special[node.op] ?? `_${node.op}_`, after(node.args[0]), node.args.map(convert));
     }
   }
+}
+
+function initializer(key: ASTNode, source: string, value: Expression): Initializer {
+  const text = source.slice(key.start, key.end);
+  const [, mark, name] = /^(\?\s*)?([a-z_]\w*)$/i.exec(text) ?? [];
+  if (name === undefined)
+    throw new IssueError(
+      key.start,
+      `Syntax error: mismatched input '${text}' expecting {'}', ',', '?', IDENTIFIER, ESC_IDENTIFIER}`,
+    );
+  return { at: after(key), name, isOptional: mark !== undefined, value };
 }
 
 function functionCall(name: string, at: number, args: readonly Expression[]): Expression {

@@ -36,6 +36,16 @@ export class Opaque<T = unknown> {
   }
 }
 
+/** The value of `Type{field: value}`. */
+export class Struct extends Map<Key, Value> {
+  readonly type: string;
+
+  constructor(type: string) {
+    super();
+    this.type = type;
+  }
+}
+
 /** Whether a conversion accepts its input. */
 export function succeeds(convert: () => unknown): boolean {
   try {

@@ -25,6 +25,8 @@ export * from './ip-address/kind.ts';
 export * from './job/kind.ts';
 export * from './lease/kind.ts';
 export * from './limit-range/kind.ts';
+export * from './mutating-admission-policy-binding/kind.ts';
+export * from './mutating-admission-policy/kind.ts';
 export * from './mutating-webhook-configuration/kind.ts';
 export * from './namespace/kind.ts';
 export * from './network-policy/kind.ts';

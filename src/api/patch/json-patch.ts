@@ -9,8 +9,15 @@ const MAX_OPERATIONS = 10_000;
 /** Models JSONPatchMaxCopyBytes. Each copy could double the document. */
 const MAX_COPIED = 3 * 1024 * 1024;
 
+/** Decides a `test` operation, and throws if it fails. `actual` is undefined for a member that an object lacks. */
+export type PatchTest = (actual: unknown, expected: unknown) => void;
+
+const requireEqual: PatchTest = (actual, expected) => {
+  if (actual === undefined || !deepEqual(actual, expected)) throw unprocessable();
+};
+
 /** Throws ApiError. Does not change the document. */
-export function applyJsonPatch(document: unknown, patch: unknown): unknown {
+export function applyJsonPatch(document: unknown, patch: unknown, test = requireEqual): unknown {
   if (!Array.isArray(patch)) {
     const found = isObject(patch)
       ? 'object'
@@ -29,11 +36,16 @@ export function applyJsonPatch(document: unknown, patch: unknown): unknown {
     );
   }
   const growth = { bytes: 0, levels: 0 };
-  return patch.reduce<unknown>((whole, operation) => applyOne(whole, operation, growth), deepClone(document));
+  return patch.reduce<unknown>((whole, operation) => applyOne(whole, operation, growth, test), deepClone(document));
 }
 
 /** Changes the document and returns it. */
-function applyOne(document: unknown, operation: unknown, growth: { bytes: number; levels: number }): unknown {
+function applyOne(
+  document: unknown,
+  operation: unknown,
+  growth: { bytes: number; levels: number },
+  test: PatchTest,
+): unknown {
   if (!isObject(operation)) throw unprocessable();
   const { op, path, from, value = null } = operation;
   if (typeof path !== 'string') throw unprocessable();
@@ -55,8 +67,12 @@ function applyOne(document: unknown, operation: unknown, growth: { bytes: number
     }
     case 'copy':
       return add(document, path, deepClone(read(document, source())));
-    case 'test':
-      if (deepEqual(read(document, path), value)) return document;
+    case 'test': {
+      const [parent, part] = parentOf(document, path);
+      const isMissing = path !== '' && isObject(parent) && !Object.hasOwn(parent, part);
+      test(isMissing ? undefined : read(document, path), value);
+      return document;
+    }
   }
   throw unprocessable();
 }

@@ -37,13 +37,14 @@ export const kubeApiserver = checked(SETTINGS, (env) => {
     return serve(env, options, {});
   env.spawn(async () => {
     const { choosePlugins, ignoredPlugins } = await env.load(() => import('./admission/optional/index.ts'));
-    const admission = choosePlugins(enabledPlugins, disabledPlugins);
+    const admission = choosePlugins(imageRelease(env), enabledPlugins, disabledPlugins);
     if (typeof admission === 'string') return fail(env, admission);
     const configuration =
       admissionConfigFile === '' ? undefined : await readAdmissionConfiguration(env, admissionConfigFile);
     if (typeof configuration === 'string')
       return fail(env, `failed to apply admission: failed to read plugin config: ${configuration}`);
-    for (const name of ignoredPlugins(enabledPlugins)) reportIgnored(env, SETTINGS, `the admission plugin ${name}`);
+    for (const name of ignoredPlugins(imageRelease(env), enabledPlugins))
+      reportIgnored(env, SETTINGS, `the admission plugin ${name}`);
     for (const name of configuration?.ignored ?? [])
       reportIgnored(env, SETTINGS, `the configuration of the admission plugin ${name}`);
     const log = isAudited ? (await env.load(() => import('./audit/audit-log.ts'))).openAuditLog(env, audit) : undefined;

@@ -78,7 +78,7 @@ export class StageRecorder {
 }
 
 /** Paths such as `spec.containers.volumeMounts`, without list indexes. */
-function changedFields(before: unknown, after: unknown, path: string): string[] {
+export function changedFields(before: unknown, after: unknown, path: string): string[] {
   if (before === after) return [];
   if (Array.isArray(before) && Array.isArray(after) && before.length === after.length)
     return after.flatMap((item: unknown, index) => changedFields(before[index], item, path));

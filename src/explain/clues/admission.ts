@@ -53,7 +53,9 @@ export function admissionClues(facts: Facts, pod: Partial<Pod>, reason: PodReaso
     ...RESOURCES.flatMap((name) => (unscheduled?.includes(`Insufficient ${name}`) ? byDefault(name, 'request') : [])),
     ...mutations
       .slice(0, 1)
-      .map(({ name, text }) => ({ says: `Webhook ${name} changed this Pod when it was created: ${text}.` })),
+      .map(({ by, name, text }) => ({
+        says: `${by === 'policy' ? 'MutatingAdmissionPolicy' : 'Webhook'} ${name} changed this Pod when it was created: ${text}.`,
+      })),
   ];
 }
 
@@ -83,9 +85,13 @@ export function rejectionClues(facts: Facts, namespace: string, spec: PodSpec | 
 }
 
 function denialClue(facts: Facts, denial: Admission): Clue {
-  const kind = denial.by === 'policy' ? 'ValidatingAdmissionPolicyBinding' : 'webhook configuration';
+  const policyKind = `${denial.phase === 'mutating' ? 'Mutating' : 'Validating'}AdmissionPolicy`;
+  const kind = denial.by === 'policy' ? `${policyKind}Binding` : 'webhook configuration';
   return {
-    says: `The ${kind} ${denial.configuration} applies ${denial.name} to these Pods.`,
+    says:
+      denial.configuration === ''
+        ? `The ${policyKind} ${denial.name} matches these Pods.`
+        : `The ${kind} ${denial.configuration} applies ${denial.name} to these Pods.`,
     causes: stepsToWrite(facts, lastDecision(facts, configurationKeyOf(denial))),
   };
 }

@@ -167,7 +167,7 @@ function outageOf(facts: Facts, { verdict, service = '', at }: Admission): Step[
 
 function configurationTexts({ key }: Subject, record: Admission): string[] {
   const { by, phase, configuration } = record;
-  if (by === 'policy') return [`The binding ${configuration} applies this policy.`];
+  if (by === 'policy') return configuration === '' ? [] : [`The binding ${configuration} applies this policy.`];
   const kind = `${phase === 'mutating' ? 'Mutating' : 'Validating'}WebhookConfiguration`;
   return key === configurationKeyOf(record) ? [] : [`It is defined in ${kind} ${configuration}.`];
 }

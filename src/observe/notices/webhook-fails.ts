@@ -20,7 +20,7 @@ export const webhookFails: NoticeRule = {
 /** The key of the webhook's configuration, or of the policy. */
 export function configurationKeyOf({ by, phase, name, configuration }: AdmissionNote): string {
   return by === 'policy'
-    ? `/registry/validatingadmissionpolicies/${name}`
+    ? `/registry/${phase ?? 'validating'}admissionpolicies/${name}`
     : `/registry/${phase}webhookconfigurations/${configuration}`;
 }
 

@@ -73,6 +73,7 @@ const KINDS: Readonly<Record<string, string>> = {
   Gateway: 'A Gateway asks its controller for an address at which requests enter the cluster.',
   HTTPRoute: 'An HTTPRoute routes requests from a Gateway to Services by host, path, header and weight.',
   HorizontalPodAutoscaler: 'A HorizontalPodAutoscaler adjusts the replica count to keep a metric near its target.',
+  MutatingAdmissionPolicy: 'Once it has a binding, this policy modifies objects before the API server stores them.',
   MutatingWebhookConfiguration: 'This registers webhooks that can modify an object before the API server stores it.',
   ValidatingWebhookConfiguration: 'This registers webhooks that must approve a change before the API server stores it.',
   PodDisruptionBudget: 'A PodDisruptionBudget sets how many Pods must stay available during voluntary evictions.',

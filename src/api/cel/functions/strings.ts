@@ -177,5 +177,6 @@ export const STRING_FUNCTIONS: Functions = {
   'string.format(list): string': format,
   'list<string>.join(): string': join,
   'list<string>.join(string): string': join,
+  'jsonpatch_escapeKey(string): string': (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),
   'strings_quote(string): string': quoted,
 };

@@ -1,12 +1,11 @@
 // Models pkg/apis/admissionregistration/validation.
-import { problemsOf, validateMatchConditions, type Compiled } from '../../cel/admission.ts';
+import { problemsOf } from '../../cel/admission.ts';
 import { compilePolicy, type CompiledPolicy } from '../../cel/policy.ts';
-import { RESERVED } from '../../cel/schema.ts';
-import { dns1035Label, dns1123Subdomain, qualifiedName } from '../../names.ts';
-import type { ParamKind, ValidatingAdmissionPolicy } from '../../types.gen.ts';
+import { qualifiedName } from '../../names.ts';
+import type { ValidatingAdmissionPolicy } from '../../types.gen.ts';
 import { complaints, duplicate, invalid, oneOf, required, type FieldErrors } from '../../validation/field.ts';
-import { validateMatchResources } from '../../validation/match-resources.ts';
 import { validateObjectMeta } from '../../validation/metadata.ts';
+import { validateExpression, validatePolicySpec } from '../admission-policy.ts';
 import { VALIDATING_ADMISSION_POLICY } from './kind.ts';
 
 const MAX_ANNOTATIONS = 20;
@@ -14,59 +13,15 @@ const MAX_ANNOTATION_EXPRESSION = 5 * 1024;
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge'];
 
 export function validatePolicy(policy: ValidatingAdmissionPolicy): FieldErrors {
-  const { failurePolicy, paramKind, matchConstraints, matchConditions } = policy.spec;
   const { variables, validations, annotations } = compilePolicy(policy.spec);
-  const errors = [
-    ...validateObjectMeta(VALIDATING_ADMISSION_POLICY, policy),
-    ...oneOf('spec.failurePolicy', failurePolicy, ['Fail', 'Ignore']),
-    ...(paramKind === undefined ? [] : validateParamKind(paramKind)),
-    ...validateMatchResources(matchConstraints, 'spec.matchConstraints'),
-  ];
-  if (matchConstraints === undefined) errors.push(required('spec.matchConstraints'));
-  else if ((matchConstraints.resourceRules ?? []).length === 0)
-    errors.push(required('spec.matchConstraints.resourceRules'));
   const empty = validations.length + annotations.length === 0 ? ['validations', 'auditAnnotations'] : [];
   return [
-    ...errors,
-    ...validateMatchConditions(matchConditions, 'spec.matchConditions', paramKind !== undefined),
-    ...variables.flatMap(([name, compiled], i) => validateVariable(name, compiled, `spec.variables[${i}]`)),
+    ...validateObjectMeta(VALIDATING_ADMISSION_POLICY, policy),
+    ...validatePolicySpec(policy.spec, variables),
     ...empty.map((name) => required(`spec.${name}`, 'validations or auditAnnotations must contain at least one item')),
     ...validations.flatMap((validation, i) => validateValidation(validation, `spec.validations[${i}]`)),
     ...validateAnnotations(policy, annotations),
   ];
-}
-
-function validateParamKind({ apiVersion = '', kind = '' }: ParamKind): FieldErrors {
-  const joined = (field: string, value: string, problems: readonly string[], prefix = ''): FieldErrors =>
-    problems.length === 0 ? [] : [invalid(field, value, prefix + problems.join(','))];
-  const [path, kindPath] = ['spec.paramKind.apiVersion', 'spec.paramKind.kind'];
-  const [version = '', group = '', rest] = apiVersion.split('/').reverse();
-  const ofKind =
-    kind === ''
-      ? [required(kindPath)]
-      : joined(kindPath, kind, dns1035Label(kind.toLowerCase()), 'may have mixed case, but should otherwise match: ');
-  if (apiVersion === '') return [required(path), ...ofKind];
-  if (rest !== undefined)
-    return [invalid(path, apiVersion, `unexpected GroupVersion string: ${apiVersion}`), ...ofKind];
-  return [
-    ...(group === '' ? [] : joined(path, group, dns1123Subdomain(group))),
-    ...(version === ''
-      ? [invalid(path, apiVersion, 'version must be specified')]
-      : joined(path, version, dns1035Label(version))),
-    ...ofKind,
-  ];
-}
-
-function validateExpression(compiled: Compiled, path: string, name: string): FieldErrors {
-  const field = `${path}.${name}`;
-  return compiled.text.trim() === '' ? [required(field, `${name} is not specified`)] : problemsOf(field, compiled);
-}
-
-function validateVariable(name: string, compiled: Compiled, path: string): FieldErrors {
-  const errors = validateExpression(compiled, path, 'expression');
-  if (name.trim() === '') return [required(`${path}.name`, 'name is not specified'), ...errors];
-  const isIdentifier = /^[a-z_]\w*$/i.test(name) && !RESERVED.has(name);
-  return isIdentifier ? errors : [invalid(`${path}.name`, name, 'must be a valid CEL identifier'), ...errors];
 }
 
 function validateValidation(

@@ -3,7 +3,22 @@ import type { KubeObject } from '../../../api/types.gen.ts';
 import type { RequestContext } from '../context.ts';
 import type { AdmissionAttributes, Server } from '../server.ts';
 
-/** The mutating phase. */
+/** After a policy or webhook mutates the object, all plugins get one more turn. Models admission/reinvocation.go. */
+interface Reinvocation {
+  isNeeded: boolean;
+  /** The second turns of dynamic plugins, by name. Built-in plugins simply run again. */
+  readonly plugins: Map<string, (object: KubeObject) => Promise<KubeObject>>;
+}
+
+const reinvocations = new WeakMap<AdmissionAttributes, Reinvocation>();
+
+export function reinvocationOf(attributes: AdmissionAttributes): Reinvocation {
+  const reinvocation = reinvocations.get(attributes) ?? { isNeeded: false, plugins: new Map() };
+  reinvocations.set(attributes, reinvocation);
+  return reinvocation;
+}
+
+/** The mutating phase. Each call needs its own `attributes`. */
 export async function admit(
   server: Server,
   attributes: AdmissionAttributes,
@@ -15,13 +30,19 @@ export async function admit(
   if (stages) stages.name ||= attributes.name;
   stages?.enter('mutate');
   let current = object;
-  for (const plugin of plugins) {
-    if (plugin.admit === undefined) continue;
-    stages?.runPlugin(plugin.name);
-    const outcome = plugin.admit(server, attributes, current, old);
-    const next = outcome instanceof Promise ? await outcome : outcome;
-    if (next !== current) stages?.addChanges(plugin.name, current, next);
-    current = next;
+  for (const isReinvocation of [false, true]) {
+    if (isReinvocation && reinvocations.get(attributes)?.isNeeded !== true) break;
+    for (const plugin of plugins) {
+      if (plugin.admit === undefined) continue;
+      stages?.runPlugin(plugin.name);
+      const outcome =
+        isReinvocation && plugin.isDynamic
+          ? (reinvocationOf(attributes).plugins.get(plugin.name)?.(current) ?? current)
+          : plugin.admit(server, attributes, current, old);
+      const next = outcome instanceof Promise ? await outcome : outcome;
+      if (next !== current) stages?.addChanges(plugin.name, current, next);
+      current = next;
+    }
   }
   stages?.pass();
   return current;

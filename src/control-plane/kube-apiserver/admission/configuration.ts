@@ -1,6 +1,6 @@
 // The configuration of admission plugins. Models apiserver/pkg/admission/config.go and pod-security-admission/admission/api.
 import type { Policy } from '../../../api/pod-security/index.ts';
-import { NO_POLICY, readPolicy } from '../../../api/pod-security/index.ts';
+import { NO_POLICY, readPolicy } from '../../../api/pod-security/policy.ts';
 import { quote } from '../../../api/status.ts';
 import { readError } from '../../../client/file-errors.ts';
 import type { Env } from '../../../sim/env.ts';

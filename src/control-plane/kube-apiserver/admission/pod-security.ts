@@ -1,13 +1,7 @@
 // Models pod-security-admission/admission.
 import { NAMESPACE, POD } from '../../../api/kinds/index.ts';
 import type { Policy, Standard, Violation } from '../../../api/pod-security/index.ts';
-import {
-  isSameStandard,
-  isStricter,
-  policyOfLabels,
-  showStandard,
-  violationsOf,
-} from '../../../api/pod-security/index.ts';
+import { isSameStandard, isStricter, policyOfLabels, showStandard } from '../../../api/pod-security/policy.ts';
 import { podTemplateOf } from '../../../api/pod-templates.ts';
 import { prefixOf } from '../../../api/scheme.ts';
 import { forbidden, internalError, invalid, quote } from '../../../api/status.ts';
@@ -18,6 +12,9 @@ import { sortedStrings } from '../../../lib/order.ts';
 import { asNamespace } from '../resources/namespace.ts';
 import { asPod } from '../resources/pod.ts';
 import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
+import { loadOnce } from './on-demand.ts';
+
+const loadChecks = loadOnce(() => import('../../../api/pod-security/index.ts'));
 
 /** Other subresources can change what the pod may do. */
 const HARMLESS = ['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status'];
@@ -33,7 +30,7 @@ export const podSecurity: AdmissionPlugin = {
     if (object === undefined) return;
     const { kind, subresource } = attributes;
     if (kind === NAMESPACE && subresource === '') {
-      checkNamespace(server, attributes, object, old);
+      await checkNamespace(server, attributes, object, old);
     } else if (kind === POD && !HARMLESS.includes(subresource)) {
       if (old === undefined || isSignificant(asPod(object), asPod(old))) await check(server, attributes, asPod(object));
     } else if (subresource === '') {
@@ -59,6 +56,9 @@ async function check(
         : undefined;
   if (exemption !== undefined) return audit?.annotate(`${LABELS}exempt`, exemption);
   const { enforce, warn, audit: noted } = await policyOf(server, namespace, defaults);
+  if (kind === POD) audit?.annotate(`${LABELS}enforce-policy`, showStandard(enforce));
+  if ([enforce, warn, noted].every(({ level }) => level === 'privileged')) return;
+  const { violationsOf } = await loadChecks(server);
   const problem = (standard: Standard): string | undefined => {
     const violations = violationsOf(standard, spec, metadata);
     if (violations.length === 0) return undefined;
@@ -66,7 +66,6 @@ async function check(
     return `PodSecurity ${quote(showStandard(standard))}: ${list}`;
   };
   if (audit !== undefined) {
-    if (kind === POD) audit.annotate(`${LABELS}enforce-policy`, showStandard(enforce));
     const violation = problem(noted);
     if (violation !== undefined) audit.annotate(`${LABELS}audit-violations`, `would violate ${violation}`);
   }
@@ -83,12 +82,12 @@ async function policyOf(server: Server, name: string, defaults: Policy): Promise
   return policyOfLabels(namespace.metadata.labels ?? {}, defaults).policy;
 }
 
-function checkNamespace(
+async function checkNamespace(
   server: Server,
   { kind, name, warnings }: AdmissionAttributes,
   object: KubeObject,
   old: KubeObject | undefined,
-): void {
+): Promise<void> {
   const { defaults, exemptions } = server.admissionConfiguration.podSecurity;
   const { policy, errors } = policyOfLabels(asNamespace(object).metadata.labels ?? {}, defaults);
   const before = old === undefined ? undefined : policyOfLabels(old.metadata.labels ?? {}, defaults);
@@ -97,16 +96,17 @@ function checkNamespace(
   const [{ enforce }, { enforce: earlier }] = [policy, before.policy];
   if (isSameStandard(enforce, earlier) || enforce.level === 'privileged') return;
   if (enforce.version === earlier.version && !isStricter(enforce, earlier)) return;
-  warnings.push(...warningsOfPods(server, name, enforce, exemptions.runtimeClasses));
+  warnings.push(...(await warningsOfPods(server, name, enforce, exemptions.runtimeClasses)));
 }
 
 /** Pods that violate the new policy continue to run. */
-function warningsOfPods(
+async function warningsOfPods(
   server: Server,
   namespace: string,
   standard: Standard,
   exemptClasses: readonly string[],
-): readonly string[] {
+): Promise<readonly string[]> {
+  const { violationsOf } = await loadChecks(server);
   const { cache } = server.storage(POD);
   const pods = [...cache.range(prefixOf(POD, namespace))].map(([, object]) => asPod(object));
   const checked = pods.slice(0, MOST_PODS);

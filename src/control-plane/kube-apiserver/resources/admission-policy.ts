@@ -1,5 +1,9 @@
 // A policy's messages can show its parameters, so its author must be able to read them. Models pkg/registry/admissionregistration/*/authz.go.
-import { VALIDATING_ADMISSION_POLICY } from '../../../api/kinds/index.ts';
+import {
+  MUTATING_ADMISSION_POLICY,
+  MUTATING_ADMISSION_POLICY_BINDING,
+  VALIDATING_ADMISSION_POLICY,
+} from '../../../api/kinds/index.ts';
 import { apiVersionOf, keyOf } from '../../../api/scheme.ts';
 import { invalid } from '../../../api/status.ts';
 import type { ParamKind, ParamRef } from '../../../api/types.gen.ts';
@@ -25,9 +29,9 @@ export const policyRules: Rules = {
     const references = referencesOf(object);
     const { paramRef, policyName = '' } = references;
     if ((references.paramKind ?? paramRef) === undefined || deepEqual(references, referencesOf(old))) return;
-    const policy = server
-      .storage(VALIDATING_ADMISSION_POLICY)
-      .cache.get(keyOf(VALIDATING_ADMISSION_POLICY, '', policyName));
+    const policyKind =
+      kind === MUTATING_ADMISSION_POLICY_BINDING ? MUTATING_ADMISSION_POLICY : VALIDATING_ADMISSION_POLICY;
+    const policy = server.storage(policyKind).cache.get(keyOf(policyKind, '', policyName));
     const paramKind = references.paramKind ?? referencesOf(policy).paramKind;
     const { group = '*', plural: resource = '*' } = paramResourceOf(server, paramKind)?.kind ?? {};
     const { name = '', namespace = '' } = paramRef ?? { name: '*', namespace: '*' };

@@ -1,14 +1,15 @@
-// Models apiserver/pkg/admission/plugin/webhook/mutating and admission/reinvocation.go.
+// Models apiserver/pkg/admission/plugin/webhook/mutating.
 import { MUTATING_WEBHOOK_CONFIGURATION } from '../../../api/kinds/index.ts';
 import { ApiError } from '../../../api/status.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import { stringifyJson } from '../../../lib/json-int64.ts';
 import { deepEqual } from '../../../lib/json.ts';
+import { reinvocationOf } from '../admission/admission.ts';
 import type { AdmissionAttributes, Server } from '../server.ts';
 import { ask, callFor, hooksOf, note, refuse, type Call, type Hook } from './calls.ts';
 import { patched } from './patch.ts';
 
-/** Asks one webhook after another. After a change, the built-in plugins and the webhooks that ask for it get one more turn. */
+/** Asks one webhook after another. Those with `IfNeeded` get one more turn if the object changes after their call. */
 export async function admit(
   server: Server,
   attributes: AdmissionAttributes,
@@ -26,15 +27,15 @@ export async function admit(
     if (hook.webhook.reinvocationPolicy === 'IfNeeded') left.set(hook, current);
   };
   for (const [i, hook] of hooks.entries()) await invoke(hook, `round_0_index_${i}`);
-  if (current === object) return object;
-  const before = current;
-  for (const plugin of server.admission) {
-    if (plugin.isDynamic !== true) current = (await plugin.admit?.(server, attributes, current, old)) ?? current;
-  }
-  if (deepEqual(current, before)) current = before;
-  for (const [i, hook] of hooks.entries()) {
-    if ((left.get(hook) ?? current) !== current) await invoke(hook, `round_1_index_${i}`);
-  }
+  const reinvocation = reinvocationOf(attributes);
+  reinvocation.isNeeded ||= current !== object;
+  reinvocation.plugins.set('MutatingAdmissionWebhook', async (next) => {
+    if (!deepEqual(next, current)) current = next;
+    for (const [i, hook] of hooks.entries()) {
+      if ((left.get(hook) ?? current) !== current) await invoke(hook, `round_1_index_${i}`);
+    }
+    return current;
+  });
   return current;
 }
 

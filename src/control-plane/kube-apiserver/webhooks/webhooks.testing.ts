@@ -1,4 +1,5 @@
 // An API server whose webhooks are functions.
+import type { MinorVersion } from '../../../api/releases.ts';
 import { textToBase64 } from '../../../lib/base64.ts';
 import { RpcFailure, type CreateHttpClient } from '../../../sim/net/http.ts';
 import { createHarness, type Harness, type Parsed } from '../harness.testing.ts';
@@ -24,7 +25,10 @@ export const patchOf = (...operations: readonly object[]): { patchType: string; 
   patch: textToBase64(JSON.stringify(operations)),
 });
 
-export async function createWebhookHarness(answers: Readonly<Record<string, WebhookHandler>>): Promise<WebhookHarness> {
+export async function createWebhookHarness(
+  answers: Readonly<Record<string, WebhookHandler>>,
+  version?: MinorVersion,
+): Promise<WebhookHarness> {
   const calls: WebhookHarness['calls'] = [];
   const createHttpClient: CreateHttpClient = (env, address) => ({
     address,
@@ -46,7 +50,7 @@ export async function createWebhookHarness(answers: Readonly<Record<string, Webh
       return { status: 200, headers: {}, body: JSON.stringify(whole) };
     },
   });
-  const harness = await createHarness({ createHttpClient });
+  const harness = await createHarness({ createHttpClient, version });
   const install: WebhookHarness['install'] = async (phase, webhooks) => {
     const { body } = await harness.call('POST', `${CONFIGURATIONS}/${phase}webhookconfigurations`, {
       metadata: { name: Object.keys(webhooks).join('.') },

@@ -4,6 +4,7 @@ import { buildOf, coreDnsBanner } from '../../../client/builds.ts';
 import { etcdctlCommand } from '../../../cli/etcdctl/command.ts';
 import { NETWORK_TOOLS } from '../../../os/network-tools.ts';
 import { Ports } from '../../../api/ports.ts';
+import { imageRelease } from '../../../api/releases.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { FILE_COMMANDS } from '../../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../../unix/commands/filters.ts';

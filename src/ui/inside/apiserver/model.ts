@@ -138,6 +138,6 @@ function outcomeOf(request: StagedRequest, write: ApiStory['write'], watchers: A
       : '';
   return {
     title: `The change was stored${notified}.`,
-    text: mutators.length > 0 ? `On the way, ${listed(mutators)} changed the object.` : '',
+    text: mutators.length > 0 ? `On the way, ${listed([...new Set(mutators)])} changed the object.` : '',
   };
 }

@@ -107,7 +107,7 @@ function Pipeline({ request, step }: Props): ReactNode {
                 </b>
               )}
               {result === 'skipped' && !isAhead && <small>did not run</small>}
-              {facts.map((fact) => (
+              {[...new Set(facts)].map((fact) => (
                 <Fact key={fact} fact={fact} />
               ))}
             </p>

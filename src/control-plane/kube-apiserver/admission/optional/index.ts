@@ -1,4 +1,6 @@
-import { ADMISSION_PLUGIN_NAMES } from '../../../../api/admission-plugins.ts';
+import { admissionPluginNames } from '../../../../api/admission-plugins.ts';
+import { hasFeature } from '../../../../api/features.ts';
+import type { KubernetesRelease } from '../../../../api/releases.ts';
 import { sortBy } from '../../../../lib/order.ts';
 import type { AdmissionPlugin } from '../../server.ts';
 import { ADMISSION_PLUGINS } from '../index.ts';
@@ -21,11 +23,13 @@ const OPTIONAL: readonly AdmissionPlugin[] = [
 
 /** The plugins that the flags choose, or why upstream's server refuses the flags. */
 export function choosePlugins(
+  release: KubernetesRelease,
   enabled: readonly string[],
   disabled: readonly string[],
 ): readonly AdmissionPlugin[] | string {
+  const known = admissionPluginNames(release);
   for (const [flag, names] of Object.entries({ enable: enabled, disable: disabled })) {
-    const unknown = names.find((name) => !ADMISSION_PLUGIN_NAMES.includes(name));
+    const unknown = names.find((name) => !known.includes(name));
     if (unknown !== undefined) return `${flag}-admission-plugins plugin ${JSON.stringify(unknown)} is unknown`;
   }
   const both = enabled.filter((name) => disabled.includes(name));
@@ -37,11 +41,13 @@ export function choosePlugins(
     ...ADMISSION_PLUGINS.filter(({ name }) => isOn(name)),
     ...OPTIONAL.filter(({ name }) => enabled.includes(name)),
   ];
-  return sortBy(all, ({ name }) => ADMISSION_PLUGIN_NAMES.indexOf(name));
+  return sortBy(all, ({ name }) => known.indexOf(name));
 }
 
 /** The enabled plugins that Kubarium lacks. AlwaysAdmit does nothing in upstream either. */
-export function ignoredPlugins(enabled: readonly string[]): readonly string[] {
+export function ignoredPlugins(release: KubernetesRelease, enabled: readonly string[]): readonly string[] {
   const simulated = ['AlwaysAdmit', ...[...ADMISSION_PLUGINS, ...OPTIONAL].map(({ name }) => name)];
-  return enabled.filter((name) => !simulated.includes(name));
+  return enabled.filter((name) =>
+    name === 'MutatingAdmissionPolicy' ? !hasFeature(release, name) : !simulated.includes(name),
+  );
 }
