@@ -10,6 +10,7 @@ import type { Kind } from './kind.ts';
 import { apiVersionOf, KINDS, parseApiVersion } from './scheme.ts';
 import { badRequest, quote } from './status.ts';
 import { strictPatchProblems, strictProblems } from './strict.ts';
+import type { KubernetesRelease } from './releases.ts';
 
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
@@ -30,7 +31,12 @@ const TYPE_META =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
 
 /** Throws ApiError with upstream's text. */
-export function decodeBody(text: string, kind: Kind | Expected, validation: FieldValidation = 'Warn'): DecodedBody {
+export function decodeBody(
+  text: string,
+  kind: Kind | Expected,
+  validation: FieldValidation = 'Warn',
+  release?: KubernetesRelease,
+): DecodedBody {
   let value: unknown;
   try {
     value = parseJson(text);
@@ -45,7 +51,7 @@ export function decodeBody(text: string, kind: Kind | Expected, validation: Fiel
   const parsed = value;
   const repeated = () => repeatedMembers(text, parsed);
   // A schema prunes the object after the decoder has read it.
-  return decodeValue(parsed, kind, validation, (unknown) =>
+  return decodeValue(parsed, kind, validation, release, (unknown) =>
     customOf(kind) === undefined
       ? strictProblems(text, repeated(), unknown)
       : [...strictProblems(text, repeated(), []), ...strictProblems(text, [], unknown)],
@@ -57,6 +63,7 @@ export function decodeValue(
   value: Readonly<Record<string, unknown>>,
   kind: Kind | Expected,
   validation: FieldValidation = 'Warn',
+  release?: KubernetesRelease,
   problemsOf: (unknown: readonly string[]) => string[] = (unknown) => strictPatchProblems([], unknown),
 ): DecodedBody {
   const custom = customOf(kind);
@@ -65,7 +72,7 @@ export function decodeValue(
     throw badRequest(`${said.kind} in version ${quote(said.version)} cannot be handled as a ${kind.kind}: ${problem}`);
   };
   try {
-    const decoded = decodeAs(kind, value);
+    const decoded = decodeAs(kind, value, release);
     const problems = validation === 'Ignore' ? [] : problemsOf(decoded.unknown);
     if (validation === 'Strict' && problems.length > 0) fail(`strict decoding error: ${problems.join(', ')}`);
     const object = { ...decoded.value, apiVersion: apiVersionOf(kind), kind: custom ? said.kind : kind.kind };
@@ -78,8 +85,13 @@ export function decodeValue(
 }
 
 /** Decodes a value by its built-in type, or by the schema of its custom kind. Throws DecodeError. */
-export function decodeAs(kind: Expected, value: Readonly<Record<string, unknown>>, stored?: object): Decoded {
-  return customOf(kind)?.decode(value) ?? decode(kind.type, value, undefined, stored);
+export function decodeAs(
+  kind: Expected,
+  value: Readonly<Record<string, unknown>>,
+  release?: KubernetesRelease,
+  stored?: object,
+): Decoded {
+  return customOf(kind)?.decode(value) ?? decode(kind.type, value, release, stored);
 }
 
 /** A body without a type gets the type of the URL. Another type is an error. */

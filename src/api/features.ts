@@ -12,7 +12,38 @@ const FEATURES = {
   PodGroupAdmissionPlugins: '1.36',
 
   // The API
+  /** Ambiguous addresses, such as 192.168.0.5/24, are errors. */
   StrictIPCIDRValidation: '1.36',
+  /** A Service's name may start with a digit. */
+  RelaxedServiceNameValidation: '1.36',
+  /** A Service with externalIPs gets a warning. */
+  ExternalIPsDeprecated: '1.36',
+  /** A suspended Job's container resources can change. */
+  MutablePodResourcesForSuspendedJobs: '1.36',
+  /** Custom resources must fit the formats int32 and float. */
+  CRDNumericFormats: '1.36',
+  /** A CustomResourceDefinition's conditions have an observedGeneration. */
+  CRDObservedGenerationTracking: '1.36',
+  /** Five DRA gates are on upstream. Their fields get the warnings in devices/warnings.ts. */
+  DRABetaFields: '1.36',
+  /** Writing a claim's status needs resourceclaims/binding or resourceclaims/driver. */
+  DRAResourceClaimGranularStatusAuthorization: '1.36',
+  /** RBAC can limit what a user may do while impersonating. */
+  ConstrainedImpersonation: '1.36',
+  /** The API server has /flagz and /statusz. */
+  ComponentZPages: '1.36',
+  /** The health endpoints have two more checks. */
+  StorageAndLoopbackHealthChecks: '1.36',
+  /** An audit policy can match the group "*". */
+  AuditWildcardGroup: '1.36',
+  /** 100 old audit logs are kept by default, and a maximum size of 0 turns rotation off. */
+  AuditLogRetention: '1.36',
+  /** A Node's kernel version is printed with its architecture. */
+  NodeArchitectureColumn: '1.36',
+  /** The default IngressClass is printed with "(default)". */
+  DefaultIngressClassMarker: '1.36',
+  /** Changing a StorageClass gives the usual "field is immutable". */
+  StorageClassImmutableErrors: '1.36',
 
   // Nodes and controllers
   /** The scheduler scores how a Pod changes a node's balance, rather than the resulting balance. */

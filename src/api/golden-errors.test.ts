@@ -25,6 +25,7 @@ import { validateEphemeralContainersUpdate, validatePodResize } from './validati
 import { validateScale } from './validation/workloads.ts';
 import { admitUpdate, allocate, inject } from './golden-admission.testing.ts';
 import { GOLDEN } from './golden-scores.testing.ts';
+import { IMPLIED_VERSION, RELEASES } from './releases.ts';
 
 const FILE = new URL('errors.jsonl', GOLDEN);
 
@@ -108,7 +109,7 @@ function update(target: Target, body: KubeObject, old: KubeObject): void {
   const prepared = prepareForUpdate(kind, admitUpdate(kind, withDefaults(kind, versioned)), old);
   const problem =
     target.subresource === 'resize'
-      ? asInvalid(kind, prepared, validatePodResize(prepared as Pod, old as Pod))
+      ? asInvalid(kind, prepared, validatePodResize(prepared as Pod, old as Pod, RELEASES[IMPLIED_VERSION]))
       : target.subresource === 'ephemeralcontainers'
         ? asInvalid(kind, prepared, validateEphemeralContainersUpdate(prepared as Pod, old as Pod))
         : validateUpdate(kind, prepared, old);

@@ -3,11 +3,12 @@ import type { Json } from '../lib/json.ts';
 import { isObject } from '../lib/json.ts';
 import { customOf } from './custom-type.ts';
 import type { Kind, Subresource, Verb } from './kind.ts';
-import { REVIEW_KINDS } from './kinds/reviews.ts';
-import { apiVersionOf, KINDS } from './scheme.ts';
+import { apiVersionOf } from './scheme.ts';
 import type { Field, Shape } from './schema.ts';
 import { fieldsOf, hasType } from './schema.ts';
 import { DOCUMENT_NAMES } from './document-names.gen.ts';
+import type { KubernetesRelease } from './releases.ts';
+import { knowsField } from './availability.ts';
 
 export type Doc = Record<string, Json>;
 
@@ -38,25 +39,28 @@ const SCALAR_SCHEMAS: Readonly<Record<string, Doc>> = {
 export type Texts = Readonly<Record<string, readonly [string, Readonly<Record<string, FieldText>>]>>;
 type FieldText = string | readonly [string, readonly string[]];
 
-export const SERVED: readonly Kind[] = [...KINDS, ...REVIEW_KINDS];
-
 /** `api/v1`, `apis/apps/v1`. */
 export function documentPath(kind: { readonly group: string; readonly version: string }): string {
   return kind.group === '' ? `api/${kind.version}` : `apis/${kind.group}/${kind.version}`;
 }
 
 /** The document of the kinds of one group and version. `custom` has the schemas of custom kinds. */
-export function openApiDocument(kinds: readonly Kind[], texts: Texts, custom: Doc = {}): Doc {
+export function openApiDocument(
+  release: KubernetesRelease,
+  kinds: readonly Kind[],
+  texts: Texts,
+  custom: Doc = {},
+): Doc {
   const builtIn = kinds.filter((kind) => customOf(kind) === undefined);
   const types = new Set<string>(['DeleteOptions', 'Status', 'ListMeta', 'ObjectMeta']);
-  for (const kind of builtIn) reach(kind.type, types);
+  for (const kind of builtIn) reach(kind.type, types, release);
   for (const kind of kinds) {
     for (const subresource of kind.subresources)
-      if (!carriesOwnKind(kind, subresource) && hasType(subresource.kind)) reach(subresource.kind, types);
+      if (!carriesOwnKind(kind, subresource) && hasType(subresource.kind)) reach(subresource.kind, types, release);
   }
-  for (const type of [...types]) reach(type, types);
+  for (const type of [...types]) reach(type, types, release);
   const schemas: Doc = { ...custom };
-  for (const type of [...types].sort()) schemas[nameOf(type)] = typeSchema(type, kinds, texts);
+  for (const type of [...types].sort()) schemas[nameOf(type)] = typeSchema(type, kinds, texts, release);
   for (const kind of builtIn) if (kind.verbs.includes('list')) schemas[listNameOf(kind)] = listSchema(kind, texts);
   for (const [name, schema] of Object.entries(SCALAR_SCHEMAS)) schemas[name] = { ...described(texts, name), ...schema };
   for (const name of types.has('JSONSchemaProps') ? Object.values(UNTYPED) : [])
@@ -66,7 +70,7 @@ export function openApiDocument(kinds: readonly Kind[], texts: Texts, custom: Do
     info:
       builtIn.length === 0
         ? { title: 'Kubernetes CRD Swagger', version: 'v0.1.0' }
-        : { title: 'Kubernetes', version: 'v1.35.0' },
+        : { title: 'Kubernetes', version: release.gitVersion },
     paths: Object.assign({}, ...kinds.map(pathsOf)) as Doc,
     components: { schemas },
   };
@@ -95,13 +99,17 @@ function nameOf(type: string): string {
   return DOCUMENT_NAMES[type] ?? type;
 }
 
-function reach(type: string, types: Set<string>): void {
+function fieldsIn(release: KubernetesRelease, type: string): Field[] {
+  return [...fieldsOf(type).values()].filter(({ name }) => knowsField(release, type, name));
+}
+
+function reach(type: string, types: Set<string>, release: KubernetesRelease): void {
   const visit = (shape: Shape): void => {
     if (shape.form === 'list' || shape.form === 'map') visit(shape.of);
-    if (shape.form === 'struct' && !types.has(shape.type)) reach(shape.type, types);
+    if (shape.form === 'struct' && !types.has(shape.type)) reach(shape.type, types, release);
   };
   types.add(type);
-  for (const field of fieldsOf(type).values()) visit(field.shape);
+  for (const field of fieldsIn(release, type)) visit(field.shape);
 }
 
 function described(texts: Texts, name: string): Doc {
@@ -109,9 +117,9 @@ function described(texts: Texts, name: string): Doc {
   return text === '' ? {} : { description: text };
 }
 
-function typeSchema(type: string, kinds: readonly Kind[], texts: Texts): Doc {
+function typeSchema(type: string, kinds: readonly Kind[], texts: Texts, release: KubernetesRelease): Doc {
   const name = nameOf(type);
-  const fields = [...fieldsOf(type).values()];
+  const fields = fieldsIn(release, type);
   const required = fields.filter((field) => field.required).map((field) => field.name);
   const gvks = [
     ...kinds.filter((kind) => kind.type === type).map(gvkOf),

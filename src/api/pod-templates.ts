@@ -1,6 +1,6 @@
 import type { Kind } from './kind.ts';
 import type { KubeObject } from './meta.ts';
-import type { PodTemplateSpec } from './types.gen.ts';
+import type { Pod, PodSpec, PodTemplateSpec } from './types.gen.ts';
 
 /** Where workloads have their pod template. */
 const PATHS: Readonly<Record<string, string>> = {
@@ -23,4 +23,14 @@ export function podTemplateOf(
   let part: unknown = object;
   for (const name of path.split('.')) part = (part as Readonly<Record<string, unknown>> | undefined)?.[name];
   return part === undefined ? undefined : { path, template: part as PodTemplateSpec };
+}
+
+/** The spec of a Pod, or of a workload's template. */
+export function podSpecOf(
+  kind: Kind,
+  object: KubeObject,
+): { readonly path: string; readonly spec: PodSpec } | undefined {
+  if (kind.type === 'Pod') return { path: 'spec', spec: (object as Pod).spec };
+  const found = podTemplateOf(kind, object);
+  return found && { path: `${found.path}.spec`, spec: found.template.spec };
 }

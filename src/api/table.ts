@@ -3,6 +3,7 @@ import { compareStrings } from '../lib/order.ts';
 import { parseTime } from '../lib/time.ts';
 import { formatSelector, labelSelector } from './selector.ts';
 import type { KubeObject, LabelSelector, PodTemplateSpec } from './types.gen.ts';
+import type { KubernetesRelease } from './releases.ts';
 
 export interface Column {
   readonly name: string;
@@ -19,7 +20,7 @@ export type Cell = string | number | bigint | boolean | null;
 export interface Table<T extends KubeObject = KubeObject> {
   readonly columns: readonly Column[];
   /** `now`: microseconds since the Unix epoch. */
-  readonly cells: (object: T, now: number) => readonly Cell[];
+  readonly cells: (object: T, now: number, release?: KubernetesRelease) => readonly Cell[];
   /** The order of rows, if it differs from the list. */
   readonly compare?: (a: T, b: T) => number;
 }

@@ -18,6 +18,7 @@ import type {
   StatefulSet,
 } from './types.gen.ts';
 import { volumeWarnings } from './volume-warnings.ts';
+import { IMPLIED_VERSION, RELEASES } from './releases.ts';
 
 const OLD_LABELS: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
@@ -45,7 +46,12 @@ const NO_USER_NAMESPACES =
   "Kubarium does not simulate user namespaces, so the Pod uses its node's user IDs. Set runAsUser to avoid running as root, or try this field on a real cluster.";
 
 /** Returns `Warning` headers for a create, and for an update that changes the spec. */
-export function warningsFor(kind: Kind, object: KubeObject, isNew = true): string[] {
+export function warningsFor(
+  kind: Kind,
+  object: KubeObject,
+  isNew = true,
+  release = RELEASES[IMPLIED_VERSION],
+): string[] {
   switch (kind.type) {
     case 'Pod': {
       const pod = object as Pod;
@@ -62,7 +68,7 @@ export function warningsFor(kind: Kind, object: KubeObject, isNew = true): strin
       return [...templateWarnings(kind, object), ...(revisionHistoryLimit < 0 ? [ALL_REVISIONS] : [])];
     }
     default: {
-      const own = definitionOf(kind).warnings?.(object, isNew) ?? [];
+      const own = definitionOf(kind).warnings?.(object, isNew, release) ?? [];
       if (own.length > 0) return own;
       const names = isNew && NAMING_PODS.includes(kind.type) ? nameWarnings(object, 'Pod names and hostnames') : [];
       return [...names, ...templateWarnings(kind, object)];

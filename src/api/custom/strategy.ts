@@ -16,6 +16,7 @@ import type { CustomResourceSubresourceScale, KubeObject } from '../types.gen.ts
 import { invalid, type FieldErrors } from '../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../validation/metadata.ts';
 import { validateScalePaths } from './scale.ts';
+import type { KubernetesRelease } from '../releases.ts';
 
 type Resource = KubeObject & { readonly status?: unknown };
 
@@ -26,12 +27,12 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
     const all = [...errors, ...(hadDuplicates ? [] : validateListTypes(value, schema))];
     return [...all, ...validateRules({ value, schema, path: '', old }, all)].slice(0, MAX_REPORTED);
   };
-  const validate = (object: Resource, old?: Resource): FieldErrors => {
+  const validate = (object: Resource, old: Resource | undefined, release: KubernetesRelease): FieldErrors => {
     const wrongType = validateType(kind, object);
     if (wrongType.length > 0) return wrongType;
     const errors = [
       ...validateObjectMeta(kind, object),
-      ...validateValue(object, schema, old),
+      ...validateValue(object, schema, old, '', release),
       ...validateScalePaths(object, scale, false),
       ...validateEmbedded({ value: object, schema, path: '', old: undefined }),
     ];
@@ -53,15 +54,15 @@ export function customStrategy(kind: Kind, schema: Schema, scale?: CustomResourc
       delete next.metadata.managedFields;
     },
     bumpsGeneration: (next, old) => !deepEqual({ ...next, metadata: undefined }, { ...old, metadata: undefined }),
-    validate: (object) => validate(object),
+    validate: (object, release) => validate(object, undefined, release),
     validateUpdate: validate,
-    validateStatusUpdate(next, old) {
+    validateStatusUpdate(next, old, release) {
       const { status } = next;
       const errors = [
         ...validateObjectMetaUpdate(next, old),
         ...(status === undefined
           ? []
-          : validateValue(status, propertyOf(schema, 'status') ?? {}, old.status, 'status')),
+          : validateValue(status, propertyOf(schema, 'status') ?? {}, old.status, 'status', release)),
         ...validateScalePaths(next, scale, true),
       ];
       return withListsAndRules(errors, next, old);

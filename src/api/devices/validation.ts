@@ -24,6 +24,8 @@ import {
 } from '../validation/field.ts';
 import { validateDriverName } from '../validation/storage.ts';
 import { compileSelector } from './selector.ts';
+import { hasFeature } from '../features.ts';
+import type { KubernetesRelease } from '../releases.ts';
 
 const MAX_ITEMS = 32;
 const MAX_SUBREQUESTS = 8;
@@ -35,12 +37,16 @@ const ONE_KIND = 'exactly one of `exactly` or `firstAvailable` is required';
 const REQUEST_REFERENCE =
   "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'";
 
-export function validateDeviceClaim(devices: DeviceClaim | undefined, path: string): FieldErrors {
+export function validateDeviceClaim(
+  devices: DeviceClaim | undefined,
+  path: string,
+  release: KubernetesRelease,
+): FieldErrors {
   const { requests = [], constraints = [], config = [] } = devices ?? {};
   const names = requestNames(requests);
   return [
     ...each(requests, `${path}.requests`, validateRequest, ({ name }) => name),
-    ...each(constraints, `${path}.constraints`, (constraint, at) => validateConstraint(constraint, names, at)),
+    ...each(constraints, `${path}.constraints`, (constraint, at) => validateConstraint(constraint, names, at, release)),
     ...each(config, `${path}.config`, (item, at) => validateClaimConfiguration(item, names, at)),
   ];
 }
@@ -119,9 +125,16 @@ export function validateSelectors(selectors: readonly DeviceSelector[], path: st
   });
 }
 
-function validateConstraint(constraint: DeviceConstraint, names: ReadonlySet<string>, path: string): FieldErrors {
-  const { requests = [], matchAttribute } = constraint;
+function validateConstraint(
+  constraint: DeviceConstraint,
+  names: ReadonlySet<string>,
+  path: string,
+  release: KubernetesRelease,
+): FieldErrors {
+  const { requests = [], matchAttribute, distinctAttribute } = constraint;
   const errors = validateReferences(requests, names, `${path}.requests`);
+  if (matchAttribute === undefined && distinctAttribute !== undefined && hasFeature(release, 'DRABetaFields'))
+    return [...errors, ...validateQualifiedName(distinctAttribute, `${path}.distinctAttribute`)];
   if (matchAttribute === undefined) return [...errors, required(`${path}.matchAttribute`)];
   const field = `${path}.matchAttribute`;
   if (matchAttribute !== '' && !matchAttribute.includes('/'))

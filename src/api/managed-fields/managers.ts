@@ -22,6 +22,7 @@ import {
   union,
 } from './field-set.ts';
 import { fieldSetOf, mergeApplied, problemsOf, withNamedFields, withoutFields } from './typed.ts';
+import type { KubernetesRelease } from '../releases.ts';
 
 /** The client that writes. */
 export interface Writer {
@@ -144,8 +145,9 @@ export function applyConfiguration(
   config: Readonly<Record<string, unknown>>,
   writer: Writer,
   force: boolean,
+  release: KubernetesRelease,
 ): AppliedObject {
-  checkConfiguration(kind, config);
+  checkConfiguration(kind, config, release);
   const base = live ?? emptyObject(kind);
   const ignored = ignoredSet(kind, writer.subresource);
   const own = identify(kind, writer, 'Apply');
@@ -195,7 +197,7 @@ function withLastApplied(
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-function checkConfiguration(kind: Kind, config: Readonly<Record<string, unknown>>): void {
+function checkConfiguration(kind: Kind, config: Readonly<Record<string, unknown>>, release: KubernetesRelease): void {
   const wanted = apiVersionOf(kind);
   const version = typeof config['apiVersion'] === 'string' ? config['apiVersion'] : '';
   if (version !== wanted) {
@@ -209,7 +211,7 @@ function checkConfiguration(kind: Kind, config: Readonly<Record<string, unknown>
   const metadata = isObject(config['metadata']) ? config['metadata'] : {};
   if ((metadata['managedFields'] ?? null) !== null) throw badRequest('metadata.managedFields must be nil');
   customOf(kind)?.checkPaths(config);
-  const problems = problemsOf(rootOf(kind), config);
+  const problems = problemsOf(rootOf(kind), config, release);
   if (problems.length === 0) return;
   const text = problems.length === 1 ? problems[0] : `errors:\n${problems.map((problem) => `  ${problem}`).join('\n')}`;
   const [namespace, name] = [metadata['namespace'] ?? '', metadata['name'] ?? ''].map(String);

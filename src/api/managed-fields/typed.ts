@@ -6,23 +6,32 @@ import type { FieldSet, Path } from './field-set.ts';
 import { child, elementText, FieldSetBuilder, isEmptySet, isMember, ROOT, union } from './field-set.ts';
 import type { Structure } from './structure.ts';
 import { elementOf, itemOf, memberOf, isField, resolved } from './structure.ts';
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from '../releases.ts';
+import { knowsField } from '../availability.ts';
 
 /** Returns the errors of an applied object: `.spec.bogus: field not declared in schema`. */
-export function problemsOf(root: Structure, object: unknown): string[] {
+export function problemsOf(root: Structure, object: unknown, release = RELEASES[IMPLIED_VERSION]): string[] {
   const problems: string[] = [];
-  check(root, object, '', problems);
+  check(root, object, '', { release, problems });
   return problems;
 }
 
-function check(structure: Structure, value: unknown, path: string, problems: string[]): void {
+interface CheckContext {
+  readonly release: KubernetesRelease;
+  readonly problems: string[];
+}
+
+function check(structure: Structure, value: unknown, path: string, context: CheckContext): void {
+  const { problems } = context;
   if (value === null || value === undefined || structure.form === 'deduced') return;
-  if (structure.form === 'leaf') return checkLeaf(structure, value, path, problems);
+  if (structure.form === 'leaf') return checkLeaf(structure, value, path, context);
   if (structure.form === 'struct' || structure.form === 'map') {
     if (!isObject(value)) return void problems.push(`${path}: expected map, got &{${goValue(value)}}`);
     for (const [name, inner] of Object.entries(value)) {
       const next = memberOf(structure, name);
-      if (next === undefined) problems.push(`${path}.${name}: field not declared in schema`);
-      else check(next, inner, `${path}.${name}`, problems);
+      const isAbsent = structure.form === 'struct' && !knowsField(context.release, structure.type, name);
+      if (next === undefined || isAbsent) problems.push(`${path}.${name}: field not declared in schema`);
+      else check(next, inner, `${path}.${name}`, context);
     }
     return;
   }
@@ -46,28 +55,35 @@ function check(structure: Structure, value: unknown, path: string, problems: str
     const element = elementOf(structure, item);
     if (seen.has(element)) problems.push(`${path}: duplicate entries for key ${elementText(element)}`);
     seen.add(element);
-    check(itemOf(structure), item, `${path}${elementText(element)}`, problems);
+    check(itemOf(structure), item, `${path}${elementText(element)}`, context);
   }
 }
 
-function checkLeaf(leaf: Extract<Structure, { form: 'leaf' }>, value: unknown, path: string, problems: string[]): void {
+function checkLeaf(
+  leaf: Extract<Structure, { form: 'leaf' }>,
+  value: unknown,
+  path: string,
+  context: CheckContext,
+): void {
+  const { problems } = context;
   const { shape, whole, items } = leaf;
-  if (whole !== undefined) return check(whole, value, path, problems);
-  if (items === undefined) return checkShape(shape, value, path, problems);
+  if (whole !== undefined) return check(whole, value, path, context);
+  if (items === undefined) return checkShape(shape, value, path, context);
   if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got &{${goValue(value)}}`);
-  value.forEach((item, i) => check(items, item, `${path}[${i}]`, problems));
+  value.forEach((item, i) => check(items, item, `${path}[${i}]`, context));
 }
 
-function checkShape(shape: Shape, value: unknown, path: string, problems: string[]): void {
+function checkShape(shape: Shape, value: unknown, path: string, context: CheckContext): void {
+  const { problems } = context;
   if (value === null || value === undefined) return;
   switch (shape.form) {
     case 'struct':
-      return check({ form: 'struct', type: shape.type }, value, path, problems);
+      return check({ form: 'struct', type: shape.type }, value, path, context);
     case 'map':
-      return check({ form: 'map', of: { form: 'leaf', shape: shape.of } }, value, path, problems);
+      return check({ form: 'map', of: { form: 'leaf', shape: shape.of } }, value, path, context);
     case 'list':
       if (!Array.isArray(value)) return void problems.push(`${path}: expected list, got &{${goValue(value)}}`);
-      return value.forEach((item, i) => checkShape(shape.of, item, `${path}[${i}]`, problems));
+      return value.forEach((item, i) => checkShape(shape.of, item, `${path}[${i}]`, context));
     case 'string':
     case 'bytes':
     case 'time':

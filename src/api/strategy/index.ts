@@ -13,6 +13,10 @@ import * as all from '../kinds/definitions.ts';
 import { customOf } from '../custom-type.ts';
 import type { Definition } from '../definition.ts';
 import { specChanged } from './strategy.ts';
+import { hasFeature } from '../features.ts';
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from '../releases.ts';
+import { validatePodFeatures } from '../validation/pod-features.ts';
+import { validateStrictAddresses } from '../validation/strict-ip.ts';
 
 export type { Strategy } from './strategy.ts';
 
@@ -118,19 +122,52 @@ function carryOver(copy: Mutable<KubeObject>, old: KubeObject): Mutable<KubeObje
 }
 
 /** Returns undefined if the object is valid. */
-export function validateCreate(kind: Kind, object: KubeObject): ApiError | undefined {
-  return asInvalid(kind, object, definitionOf(kind).validate(object));
+export function validateCreate(
+  kind: Kind,
+  object: KubeObject,
+  release = RELEASES[IMPLIED_VERSION],
+): ApiError | undefined {
+  const errors = definitionOf(kind).validate(object, release);
+  return asInvalid(kind, object, withSharedRules(errors, release, kind, object));
 }
 
 /** Upstream checks metadata twice: for all kinds and for each kind. The message names each error once. */
-export function validateUpdate(kind: Kind, next: KubeObject, old: KubeObject): ApiError | undefined {
-  const errors = [...validateObjectMetaUpdate(next, old), ...definitionOf(kind).validateUpdate(next, old)];
-  return asInvalid(kind, next, errors);
+export function validateUpdate(
+  kind: Kind,
+  next: KubeObject,
+  old: KubeObject,
+  release = RELEASES[IMPLIED_VERSION],
+): ApiError | undefined {
+  const errors = [...validateObjectMetaUpdate(next, old), ...definitionOf(kind).validateUpdate(next, old, release)];
+  return asInvalid(kind, next, withSharedRules(errors, release, kind, next, old));
 }
 
-export function validateStatusUpdate(kind: Kind, next: KubeObject, old: KubeObject): ApiError | undefined {
+export function validateStatusUpdate(
+  kind: Kind,
+  next: KubeObject,
+  old: KubeObject,
+  release = RELEASES[IMPLIED_VERSION],
+): ApiError | undefined {
   const strategy = definitionOf(kind);
-  return asInvalid(kind, next, (strategy.validateStatusUpdate ?? strategy.validateUpdate)(next, old));
+  const errors = (strategy.validateStatusUpdate ?? strategy.validateUpdate)(next, old, release);
+  return asInvalid(kind, next, withSharedRules(errors, release, kind, next, old));
+}
+
+/** Adds the release's rules that span several kinds. A strict address error replaces the general one for its field. */
+function withSharedRules(
+  own: FieldErrors,
+  release: KubernetesRelease,
+  kind: Kind,
+  object: KubeObject,
+  old?: KubeObject,
+): FieldErrors {
+  const strict = hasFeature(release, 'StrictIPCIDRValidation') ? validateStrictAddresses(kind, object, old) : [];
+  const replaced = new Set(strict.map(({ field }) => field));
+  return [
+    ...own.filter(({ field }) => !replaced.has(field)),
+    ...strict,
+    ...validatePodFeatures(release, kind, object, old),
+  ];
 }
 
 export function asInvalid(

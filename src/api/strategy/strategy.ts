@@ -3,6 +3,7 @@ import type { Mutable } from '../defaults/mutable.ts';
 import type { KubeObject } from '../meta.ts';
 import type { PodTemplateSpec } from '../types.gen.ts';
 import type { FieldErrors } from '../validation/field.ts';
+import type { KubernetesRelease } from '../releases.ts';
 
 /** Rules of one kind for writes. All other rules apply to every kind. */
 export interface Strategy<T extends KubeObject = KubeObject> {
@@ -14,14 +15,14 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   readonly deriveMetadata?: (object: Mutable<T>) => void;
   readonly prepareForCreate?: (object: Mutable<T>) => void;
   readonly prepareForUpdate?: (next: Mutable<T>, old: T) => void;
-  readonly validate: (object: T) => FieldErrors;
-  readonly validateUpdate: (next: T, old: T) => FieldErrors;
+  readonly validate: (object: T, release: KubernetesRelease) => FieldErrors;
+  readonly validateUpdate: (next: T, old: T, release: KubernetesRelease) => FieldErrors;
   readonly prepareForStatusUpdate?: (next: Mutable<T>, old: T) => void;
-  readonly validateStatusUpdate?: (next: T, old: T) => FieldErrors;
+  readonly validateStatusUpdate?: (next: T, old: T, release: KubernetesRelease) => FieldErrors;
   /** Whether an update increases `metadata.generation`. Default: changes of the spec do. */
   readonly bumpsGeneration?: (next: T, old: T) => boolean;
   /** Texts of `Warning` headers for a create or an update. Pod templates have their own. */
-  readonly warnings?: (object: T, isNew: boolean) => string[];
+  readonly warnings?: (object: T, isNew: boolean, release: KubernetesRelease) => string[];
   /** Texts of `Warning` headers about what an update adds. */
   readonly updateWarnings?: (next: T, old: T) => string[];
 }

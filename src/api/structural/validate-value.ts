@@ -10,6 +10,8 @@ import { oldItems, oldMember } from './correlate.ts';
 import { formatCheckOf } from './formats.ts';
 import { patternsOf, type Patterns } from './patterns.ts';
 import { child, INT_OR_STRING, itemsOf, memberOf, propertyOf, shownPath, type Schema } from './schema.ts';
+import { hasFeature } from '../features.ts';
+import { IMPLIED_VERSION, RELEASES } from '../releases.ts';
 
 /** A step is one character of a text or a message, or one instruction of a pattern for it. */
 const MAX_STEPS = 100_000_000;
@@ -22,6 +24,7 @@ interface Place {
   readonly path: string;
   readonly patterns: Patterns;
   readonly budget: Budget;
+  readonly checksNumericFormats: boolean;
   /** Counts the checked values. */
   readonly visits: { count: number };
 }
@@ -35,8 +38,15 @@ export class Validation {
     this.#patterns = patterns;
   }
 
-  errorsOf(value: unknown, schema: Schema, old: unknown, root: string): FieldError[] {
-    const place = { root, path: '', patterns: this.#patterns, budget: this.#budget, visits: { count: 0 } };
+  errorsOf(value: unknown, schema: Schema, old: unknown, root: string, checksNumericFormats = false): FieldError[] {
+    const place = {
+      root,
+      path: '',
+      patterns: this.#patterns,
+      budget: this.#budget,
+      visits: { count: 0 },
+      checksNumericFormats,
+    };
     const errors = check(value, schema, place, old);
     return [...new Map(errors.map((error) => [`${error.field} ${error.message}`, error])).values()];
   }
@@ -46,8 +56,20 @@ export class Validation {
  * `old`: the stored value. A part that equals it has no errors, so a stricter schema never blocks a change elsewhere (ratcheting). `root`:
  * the field that holds the value. Throws LimitError.
  */
-export function validateValue(value: unknown, schema: Schema, old?: unknown, root = ''): FieldError[] {
-  return new Validation(patternsOf(schema)).errorsOf(value, schema, old, root);
+export function validateValue(
+  value: unknown,
+  schema: Schema,
+  old?: unknown,
+  root = '',
+  release = RELEASES[IMPLIED_VERSION],
+): FieldError[] {
+  return new Validation(patternsOf(schema)).errorsOf(
+    value,
+    schema,
+    old,
+    root,
+    hasFeature(release, 'CRDNumericFormats'),
+  );
 }
 
 function check(value: unknown, schema: Schema, place: Place, old?: unknown): FieldError[] {
@@ -164,6 +186,11 @@ function matches(text: string, pattern: string, { patterns, budget }: Place): bo
   return compiled.regexp.test(text);
 }
 
+function fitsFormat(value: number, { type, format }: Schema): boolean {
+  if (type === 'integer' && format === 'int32') return value === (value | 0);
+  return type !== 'number' || format !== 'float' || Number.isFinite(Math.fround(value));
+}
+
 /** For an integer, upstream cuts the fractions off the bounds and the factor. */
 function checkNumber(value: Int64, schema: Schema, place: Place): FieldError[] {
   const { exclusiveMinimum = false, exclusiveMaximum = false } = schema;
@@ -179,6 +206,10 @@ function checkNumber(value: Int64, schema: Schema, place: Place): FieldError[] {
   if (maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum))
     rules.push(`less than ${orEqual(exclusiveMaximum)}${textOf(maximum)}`);
   const errors = rules.map((rule) => breaks(place, value, `should be ${rule}`));
+  if (place.checksNumericFormats && !fitsFormat(Number(value), schema)) {
+    const detail = `Checked value must be of type ${schema.type} with format ${schema.format} in ${place.path}`;
+    errors.unshift(invalid(shownPath(place.root), '', detail));
+  }
   if (factor === undefined || factor > 0) return errors;
   const detail = `factor MultipleOf declared for ${place.path} must be positive: ${textOf(factor)}`;
   return [invalid(fieldOf(place), factor, detail), ...errors];

@@ -80,9 +80,8 @@ function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }:
   if (restartPolicy === undefined) {
     if (rules.length > 0) errors.push(required(at, 'must specify restartPolicy when restart rules are used'));
   } else if (!RESTART_POLICIES.includes(restartPolicy)) errors.push(notInSet(at, restartPolicy, RESTART_POLICIES));
-  rules.forEach(({ action, exitCodes }, i) => {
+  rules.forEach(({ exitCodes }, i) => {
     const rule = `${path}.restartPolicyRules[${i}]`;
-    if (action !== 'Restart') errors.push(notSupported(`${rule}.action`, action, ['Restart']));
     if (exitCodes === undefined) errors.push(required(`${rule}.exitCodes`, 'must be specified'));
     else if (exitCodes.operator !== 'In' && exitCodes.operator !== 'NotIn')
       errors.push(notSupported(`${rule}.exitCodes.operator`, exitCodes.operator, ['In', 'NotIn']));

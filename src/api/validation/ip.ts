@@ -38,3 +38,14 @@ export function rangeWarnings(path: string, text: string): string[] {
   const range = `${[24, 16, 8, 0].map((shift) => (first >>> shift) & 255).join('.')}/${prefix}`;
   return [`${path}: CIDR value "${text}" is ambiguous in this context (should be "${range}" or "${address}/32"?)`];
 }
+
+/** The bits of a valid IPv4 or IPv6 address. */
+export function addressValue(address: string): bigint {
+  if (isIPv4(address)) return address.split('.').reduce((sum, part) => (sum << 8n) | BigInt(part), 0n);
+  const digitsOf = (group: string): string =>
+    group.includes('.') ? addressValue(group).toString(16).padStart(8, '0') : group.padStart(4, '0');
+  const [head = '', tail = ''] = address
+    .split('::')
+    .map((half) => (half === '' ? '' : half.split(':').map(digitsOf).join('')));
+  return BigInt(`0x${head}${tail.padStart(32 - head.length, '0')}`);
+}

@@ -2,15 +2,18 @@
 import type { Int64 } from '../../lib/json-int64.ts';
 import { deepEqual } from '../../lib/json.ts';
 import { dns1123Subdomain } from '../names.ts';
-import type { Container, NodeSelectorTerm, Pod, PodSpec, Toleration } from '../types.gen.ts';
+import type { Container, NodeSelectorTerm, Pod, PodSpec, ResourceRequirements, Toleration } from '../types.gen.ts';
 import { POD } from '../kinds/pod/kind.ts';
-import { isMirrorPod, qosClass } from '../pods.ts';
+import { isMirrorPod, isSidecar, qosClass } from '../pods.ts';
 import type { FieldErrors } from './field.ts';
 import { complaints, forbiddenField, invalid } from './field.ts';
 import { dumpPodSpec, goDump } from './go-dump.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from './metadata.ts';
 import { validatePodSpec } from './pod-spec.ts';
 import { unifiedDiff } from './unified-diff.ts';
+import { hasFeature } from '../features.ts';
+import type { KubernetesRelease } from '../releases.ts';
+import { validatePodFeatures } from './pod-features.ts';
 
 export function validatePodCreate(pod: Pod): FieldErrors {
   const errors = [
@@ -238,10 +241,11 @@ export function validateEphemeralContainersUpdate(next: Pod, old: Pod): FieldErr
 /** Pods without this subresource get one error that names no field. */
 const WHOLE = '[]';
 
-/** The resize subresource changes only resources of containers. */
-export function validatePodResize(next: Pod, old: Pod): FieldErrors {
+/** The resize subresource changes only resources. */
+export function validatePodResize(next: Pod, old: Pod, release: KubernetesRelease): FieldErrors {
   const errors = [...validateObjectMetaUpdate(next, old), ...validatePodSpec(next.spec, 'spec')];
-  if (old.spec.resources !== undefined)
+  errors.push(...validatePodFeatures(release, POD, next, old));
+  if (old.spec.resources !== undefined && !hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling'))
     return [forbiddenField(WHOLE, 'pods with pod-level resources cannot be resized')];
   if (isMirrorPod(old)) return [forbiddenField(WHOLE, 'static pods cannot be resized')];
   if (old.spec.os?.name === 'windows') return [forbiddenField(WHOLE, 'windows pods cannot be resized')];
@@ -249,19 +253,38 @@ export function validatePodResize(next: Pod, old: Pod): FieldErrors {
     const text = 'Pod QOS Class may not change as a result of resizing';
     errors.push(invalid('spec', next.status?.qosClass ?? '', text));
   }
-  old.spec.containers.forEach(({ resources }, i) => {
-    for (const list of ['requests', 'limits'] as const) {
-      const after = next.spec.containers[i]?.resources?.[list];
-      if (Object.keys(resources?.[list] ?? {}).every((name) => after?.[name] !== undefined)) continue;
-      errors.push(forbiddenField(`spec.containers[${i}].resources.${list}`, `resource ${list} cannot be removed`));
-    }
-  });
-  const bare = (spec: PodSpec): PodSpec => ({
-    ...spec,
-    containers: spec.containers.map((container) => ({ ...container, resources: {} })),
-  });
+  if (old.spec.resources !== undefined && next.spec.resources === undefined)
+    errors.push(forbiddenField('spec.resources', 'pod-level resources cannot be removed'));
+  else errors.push(...validateNoneRemoved(next.spec.resources, old.spec.resources, 'spec', 'pod-level resource'));
+  for (const list of ['initContainers', 'containers'] as const) {
+    old.spec[list]?.forEach((container, i) => {
+      const [path, resources] = [`spec.${list}[${i}]`, next.spec[list]?.[i]?.resources];
+      errors.push(...validateNoneRemoved(resources, container.resources, path, 'resource'));
+      if (list === 'containers' || isSidecar(container) || deepEqual(resources, container.resources)) return;
+      if (container.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer'))
+        errors.push(
+          forbiddenField(
+            path,
+            'non-sidecar init containers with a resize policy of RestartContainer cannot be resized',
+          ),
+        );
+    });
+  }
+  const bare = ({ containers, initContainers = [] }: PodSpec): Container[] =>
+    [...initContainers, ...containers].map((container) => ({ ...container, resources: {} }));
   if (!deepEqual(bare(next.spec), bare(old.spec))) {
     errors.push(forbiddenField('spec', 'only cpu and memory resources are mutable'));
   }
   return errors;
+}
+
+function validateNoneRemoved(
+  next: ResourceRequirements | undefined,
+  old: ResourceRequirements | undefined,
+  path: string,
+  noun: string,
+): FieldErrors {
+  return (['requests', 'limits'] as const)
+    .filter((list) => Object.keys(old?.[list] ?? {}).some((name) => next?.[list]?.[name] === undefined))
+    .map((list) => forbiddenField(`${path}.resources.${list}`, `${noun} ${list} cannot be removed`));
 }

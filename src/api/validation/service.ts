@@ -19,6 +19,8 @@ import { goDump } from './go-dump.ts';
 import { isCidr, isIP, isIPv4, isIPv6 } from './ip.ts';
 import { validateLabels, validateObjectMeta, validateObjectMetaUpdate } from './metadata.ts';
 import { validatePortNumberOrName } from './probes.ts';
+import { hasFeature } from '../features.ts';
+import type { KubernetesRelease } from '../releases.ts';
 
 const TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'];
 const IP_TEXT = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
@@ -28,8 +30,9 @@ export function isHeadless(spec: ServiceSpec): boolean {
   return spec.clusterIPs?.[0] === 'None' || spec.clusterIP === 'None';
 }
 
-export function validateService(service: Service): FieldErrors {
-  return [...validateObjectMeta(SERVICE, service), ...validateServiceSpec(service.spec)];
+export function validateService(service: Service, release: KubernetesRelease): FieldErrors {
+  const nameRule = hasFeature(release, 'RelaxedServiceNameValidation') ? 'label' : SERVICE.nameRule;
+  return [...validateObjectMeta({ ...SERVICE, nameRule }, service), ...validateServiceSpec(service.spec)];
 }
 
 export function validateServiceUpdate(next: Service, old: Service): FieldErrors {

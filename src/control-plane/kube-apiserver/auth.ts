@@ -63,3 +63,7 @@ export function forbiddenByAuthorizer(user: User, info: Attributes, reason = '')
 }
 
 export type AuthorizationMode = 'AlwaysAllow' | 'AlwaysDeny' | 'Node' | 'RBAC';
+
+/** The node of the Pod whose service account token the user has. */
+export const nodeOfUser = ({ name, extra }: User): string | undefined =>
+  name.startsWith('system:serviceaccount:') ? extra?.['authentication.kubernetes.io/node-name']?.[0] : undefined;

@@ -4,6 +4,7 @@ import type { Accepted } from './negotiate.ts';
 import type { RequestInfo } from './request-info.ts';
 import type { Yaml } from './plain-json.ts';
 import type { StageRecorder } from './stage-recorder.ts';
+import type { KubernetesRelease } from '../../api/releases.ts';
 
 /** The context of a write: the user, the field manager and the warnings. */
 export type WriteContext = Pick<RequestContext, 'user' | 'manager' | 'warnings' | 'audit'> | RequestContext;
@@ -11,6 +12,7 @@ export type WriteContext = Pick<RequestContext, 'user' | 'manager' | 'warnings' 
 /** A request while the server handles it. */
 export interface RequestContext {
   readonly exchange: Exchange;
+  readonly release: KubernetesRelease;
   readonly info: RequestInfo;
   readonly query: URLSearchParams;
   readonly user: User;

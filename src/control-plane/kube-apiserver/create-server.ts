@@ -70,6 +70,7 @@ export function createServer(
   return {
     env,
     release,
+    started: env.uptime(),
     options,
     etcd,
     store,

@@ -22,7 +22,7 @@ export function decodeRequestBody(ctx: RequestContext, kind: ExpectedKind, valid
   const { body, headers } = ctx.exchange.request;
   const mediaType = mediaTypeOf(headers['content-type']);
   if (mediaType === 'application/json') {
-    const { object, warnings } = decodeBody(body, kind, validation);
+    const { object, warnings } = decodeBody(body, kind, validation, ctx.release);
     ctx.warnings.push(...warnings);
     return object;
   }
@@ -30,7 +30,7 @@ export function decodeRequestBody(ctx: RequestContext, kind: ExpectedKind, valid
   const yaml = must(ctx.yaml, 'YAML is not loaded');
   const value = asObject(yaml.parseYaml(body), kind);
   const repeated = validation === 'Ignore' ? [] : yaml.repeatedYamlKeys(body);
-  const { object, warnings } = decodeValue(value, kind, validation, (unknown) => {
+  const { object, warnings } = decodeValue(value, kind, validation, ctx.release, (unknown) => {
     const problems = strictPatchProblems([], unknown);
     if (repeated.length === 0) return problems;
     return validation === 'Strict' ? [asYamlError(repeated), ...problems] : [...repeated, ...problems];

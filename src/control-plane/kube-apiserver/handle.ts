@@ -6,8 +6,7 @@ import { isTooDeep } from '../../lib/json.ts';
 import type { Exchange } from '../../sim/net/http.ts';
 import type { RequestContext } from './context.ts';
 import type { Handler, ServedResource, Server } from './server.ts';
-import { COMPONENT_STATUS, ENDPOINTS, POD } from '../../api/kinds/index.ts';
-import { customOf } from '../../api/custom-type.ts';
+import { COMPONENT_STATUS, POD } from '../../api/kinds/index.ts';
 import { loadLateDefinitions } from './late-definitions.ts';
 import { isDefined } from '../../api/strategy/index.ts';
 import {
@@ -29,7 +28,7 @@ import { parseDuration } from '../../lib/duration.ts';
 import { forward } from './aggregation/proxy.ts';
 import { remoteApiOf } from './aggregation/remote-apis.ts';
 import { oneAnswer, type Answers } from './answers.ts';
-import type { User } from './auth.ts';
+import type { Attributes, User } from './auth.ts';
 import { impersonated, NobodyToBe } from './auth/impersonate.ts';
 import { ANONYMOUS, forbiddenByAuthorizer } from './auth.ts';
 import { handleNonResource } from './discovery/mux.ts';
@@ -51,6 +50,7 @@ import { storageError } from './storage/errors.ts';
 import { EtcdFailure } from './storage/etcd-client.ts';
 import { handleBinding } from './subresources/binding.ts';
 import { isStreaming, subresourceHandler } from './subresources/index.ts';
+import { deprecationOf } from './deprecation.ts';
 
 const podWrites = () => import('./pod-writes.ts');
 
@@ -81,10 +81,11 @@ function handle(server: Server, given: Exchange, yaml?: Yaml): void {
   const accepted = negotiate(headers['accept'], query, userAgent);
   const auditId = server.auditIds.next(headers['audit-id']);
   const answers = oneAnswer(exchange, { 'audit-id': auditId });
-  const who = identify(server, exchange);
+  const who = identify(server, exchange, info);
   const stages = new StageRecorder(info, who.user.name, userAgent);
   const ctx: RequestContext = {
     exchange: answers.exchange,
+    release: server.release,
     info,
     query,
     user: who.user,
@@ -200,12 +201,12 @@ interface Identity {
 }
 
 /** The user that sent the request, or the one that it impersonates. */
-function identify(server: Server, exchange: Exchange): Identity {
+function identify(server: Server, exchange: Exchange, info: Attributes): Identity {
   const { headers, path } = exchange.request;
   const user = server.authenticator.authenticate(server, exchange);
   if (user === undefined) return { user: ANONYMOUS, refuse: (ctx) => respondError(ctx, unauthorized()) };
   try {
-    return { user: impersonated(user, headers, server.authorizer) ?? user };
+    return { user: impersonated(server, user, headers, info) ?? user };
   } catch (error) {
     if (error instanceof ApiError) return { user, refuse: (ctx) => respondForbidden(ctx, error) };
     if (!(error instanceof NobodyToBe)) throw error;
@@ -232,7 +233,7 @@ async function dispatch(server: Server, ctx: RequestContext): Promise<void> {
     return respondPlain(ctx, 404, '404 page not found\n');
   if (resource === undefined || !isInScope(resource, ctx)) throw noSuchPath();
   if (!isDefined(resource.kind) && needsDefinition(ctx)) await loadLateDefinitions(server, resource.kind);
-  const deprecation = DEPRECATED.get(resource.kind) ?? customOf(resource.kind)?.deprecation;
+  const deprecation = deprecationOf(resource.kind);
   if (deprecation !== undefined) ctx.warnings.push(deprecation);
   if (isPodWrite(ctx))
     await (await server.env.load(() => importOnce(podWrites))).recordPodWrite(server.env, ctx, resource.kind);
@@ -281,12 +282,6 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   delete: handleDelete,
   deletecollection: handleDeleteCollection,
 };
-
-/** Warnings about deprecated APIs. Models apiserver/pkg/endpoints/deprecation. */
-const DEPRECATED = new Map([
-  [COMPONENT_STATUS, 'v1 ComponentStatus is deprecated in v1.19+'],
-  [ENDPOINTS, 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice'],
-]);
 
 /** Objects of namespaced kinds need a namespace, and cluster-wide ones have none. */
 function isInScope(resource: ServedResource, { info }: RequestContext): boolean {

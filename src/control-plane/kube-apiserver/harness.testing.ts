@@ -89,18 +89,13 @@ export async function createHarness(
 ): Promise<Harness> {
   const clock = over.clock ?? createFakeClock('kube-apiserver');
   const etcd = over.etcd ?? createFakeEtcd(clock.env);
-  const options = parseOptions(withFlags(clock.env, over.flags ?? []));
+  const args = { argv: [...FILE_FLAGS, ...(over.flags ?? [])], version: over.version };
+  const env = Object.create(clock.env, { args: { value: args } }) as FakeClock['env'];
+  const options = parseOptions(withFiles(env));
   const noKubelets = (): never => {
     throw new Error('no kubelets here');
   };
-  const server = createServer(
-    Object.create(clock.env, { args: { value: { ...clock.env.args, version: over.version } } }) as FakeClock['env'],
-    etcd,
-    options,
-    over.createHttpClient ?? noKubelets,
-    over.admission,
-    over.audit,
-  );
+  const server = createServer(env, etcd, options, over.createHttpClient ?? noKubelets, over.admission, over.audit);
   if (over.controllers !== false) startControllers(server, true);
   const harness: Harness = {
     clock,
@@ -181,9 +176,8 @@ export function servedByHarness(harness: Harness): Promise<ServedKinds> {
   return servedBy(async (path) => (await harness.call('GET', path)).text);
 }
 
-function withFlags(env: FakeClock['env'], argv: readonly string[]): FakeClock['env'] {
+function withFiles(env: FakeClock['env']): FakeClock['env'] {
   return Object.create(env, {
-    args: { value: { argv: [...FILE_FLAGS, ...argv] } },
     disk: { value: { read: (path: string) => FILES[path] } },
   }) as FakeClock['env'];
 }

@@ -4,6 +4,8 @@ import { parseDuration } from '../../lib/duration.ts';
 import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
 import { MINUTE, SECOND } from '../../lib/time.ts';
 import type { AuthorizationMode } from './auth.ts';
+import { hasFeature } from '../../api/features.ts';
+import { imageRelease } from '../../api/releases.ts';
 
 /** The command line: `{ "argv": ["--advertise-address=10.0.0.11", "--etcd-servers=https://127.0.0.1:2379", …] }` with upstream's flags. */
 export interface Options {
@@ -70,6 +72,7 @@ export interface Options {
 export function parseOptions(env: Env): Options {
   const flags = parseFlags(argvOf(env.args));
   const fileOf = (flag: string): string => env.disk.read(flags.get(flag) ?? '') ?? '';
+  const hasRetention = hasFeature(imageRelease(env), 'AuditLogRetention');
   const issuer = flags.get('service-account-issuer') ?? 'https://kubernetes.default.svc.cluster.local';
   const servers = flags.list('etcd-servers').map((server) => server.replace(/^https?:\/\//, '').replace(/\/$/, ''));
   return {
@@ -104,8 +107,8 @@ export function parseOptions(env: Env): Options {
     audit: {
       policyFile: flags.get('audit-policy-file') ?? '',
       path: flags.get('audit-log-path') ?? '',
-      maxSize: flags.int('audit-log-maxsize', 0) || 100,
-      maxBackup: flags.int('audit-log-maxbackup', 0),
+      maxSize: flags.int('audit-log-maxsize', 100) || (hasRetention ? Infinity : 100),
+      maxBackup: flags.int('audit-log-maxbackup', hasRetention ? 100 : 0),
     },
     encryptionConfigFile: flags.get('encryption-provider-config') ?? '',
     enabledPlugins: flags.list('enable-admission-plugins'),

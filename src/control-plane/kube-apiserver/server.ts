@@ -54,6 +54,8 @@ export interface Converter {
 export interface Server {
   readonly env: Env;
   readonly release: KubernetesRelease;
+  /** The machine's uptime when the server started. */
+  readonly started: number;
   readonly options: Options;
   readonly etcd: EtcdApi;
   readonly store: Store;

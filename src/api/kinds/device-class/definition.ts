@@ -7,12 +7,14 @@ import type { DeviceClass } from '../../types.gen.ts';
 import type { FieldErrors } from '../../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { DEVICE_CLASS } from './kind.ts';
+import { deviceWarnings } from '../../devices/warnings.ts';
 
 export const deviceClassDefinition = define<DeviceClass>({
   kind: DEVICE_CLASS,
   setDefaults: () => undefined,
   validate: (object) => [...validateObjectMeta(DEVICE_CLASS, object), ...validateSpec(object)],
   validateUpdate: (next, old) => [...validateObjectMetaUpdate(next, old), ...validateSpec(next, old)],
+  warnings: deviceWarnings,
   table: { columns: [NAME, AGE], cells: (object, now) => [object.metadata.name, ageOf(object, now)] },
 });
 

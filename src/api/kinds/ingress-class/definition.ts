@@ -7,6 +7,7 @@ import type { FieldErrors } from '../../validation/field.ts';
 import { complaints, forbiddenField, IMMUTABLE, invalid, notInSet, required } from '../../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { INGRESS_CLASS } from './kind.ts';
+import { hasFeature } from '../../features.ts';
 
 const MAX_CONTROLLER = 250;
 
@@ -26,11 +27,14 @@ export const ingressClassDefinition = define<IngressClass>({
   ],
   table: {
     columns: [NAME, { name: 'Controller' }, { name: 'Parameters' }, AGE],
-    cells(ingressClass, now) {
+    cells(ingressClass, now, release) {
       const { controller = '', parameters } = ingressClass.spec;
       const kind = [parameters?.kind, parameters?.apiGroup].filter((part) => part !== undefined).join('.');
       const text = parameters === undefined ? NONE : `${kind}/${parameters.name}`;
-      return [ingressClass.metadata.name, controller, text, ageOf(ingressClass, now)];
+      const { name, annotations } = ingressClass.metadata;
+      const isDefault = annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true';
+      const isMarked = isDefault && release && hasFeature(release, 'DefaultIngressClassMarker');
+      return [isMarked ? `${name} (default)` : name, controller, text, ageOf(ingressClass, now)];
     },
   },
 });

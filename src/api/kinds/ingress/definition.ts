@@ -1,6 +1,6 @@
 // Models pkg/registry/networking/ingress and ValidateIngress of pkg/apis/networking/validation.
 import { define } from '../../definition.ts';
-import { dns1035Label, dns1123Subdomain, portName, wildcardSubdomain } from '../../names.ts';
+import { dns1035Label, dns1123Label, dns1123Subdomain, portName, wildcardSubdomain } from '../../names.ts';
 import { keepStatus } from '../../strategy/strategy.ts';
 import { AGE, ageOf, NAME, NONE } from '../../table.ts';
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressRule, IngressTLS } from '../../types.gen.ts';
@@ -9,6 +9,9 @@ import { complaints, invalid, notInSet, required } from '../../validation/field.
 import { isIP } from '../../validation/ip.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { INGRESS } from './kind.ts';
+import { hasFeature } from '../../features.ts';
+import type { KubernetesRelease } from '../../releases.ts';
+import { fieldValues } from '../../field-values.ts';
 
 const CLASS = 'kubernetes.io/ingress.class';
 const MOST_HOSTS = 3;
@@ -24,12 +27,15 @@ export const ingressDefinition = define<Ingress>({
     isNew && metadata.annotations?.[CLASS] !== undefined
       ? [`annotation "${CLASS}" is deprecated, please use 'spec.ingressClassName' instead`]
       : [],
-  validate: (ingress) => [
+  validate: (ingress, release) => [
     ...validateObjectMeta(INGRESS, ingress),
     ...validateClassAnnotation(ingress),
-    ...validateSpec(ingress),
+    ...validateSpec(ingress, serviceNameCheck(release)),
   ],
-  validateUpdate: (next, old) => [...validateObjectMetaUpdate(next, old), ...validateSpec(next)],
+  validateUpdate: (next, old, release) => [
+    ...validateObjectMetaUpdate(next, old),
+    ...validateSpec(next, serviceNameCheck(release, old)),
+  ],
   validateStatusUpdate: validateObjectMetaUpdate,
   table: {
     columns: [NAME, { name: 'Class' }, { name: 'Hosts' }, { name: 'Address' }, { name: 'Ports' }, AGE],
@@ -63,20 +69,30 @@ function validateClassAnnotation({ metadata, spec }: Ingress): FieldErrors {
   return [invalid(`annotations.${CLASS}`, annotation, 'must match `ingressClassName` when both are specified')];
 }
 
-function validateSpec({ spec }: Ingress): FieldErrors {
+type NameCheck = (name: string) => string[];
+
+/** An older server also accepts relaxed names if the stored Ingress has one. */
+function serviceNameCheck(release: KubernetesRelease, old?: Ingress): NameCheck {
+  const hasRelaxedName = ['spec.defaultBackend', 'spec.rules.http.paths.backend']
+    .flatMap((backend) => fieldValues(old, `${backend}.service.name`))
+    .some(({ value }) => dns1035Label(String(value)).length > 0);
+  return hasRelaxedName || hasFeature(release, 'RelaxedServiceNameValidation') ? dns1123Label : dns1035Label;
+}
+
+function validateSpec({ spec }: Ingress, checkName: NameCheck): FieldErrors {
   const { rules = [], tls = [], defaultBackend, ingressClassName } = spec;
   const errors: FieldErrors = [];
   if (rules.length === 0 && defaultBackend === undefined)
     errors.push(invalid('spec', undefined, 'either `defaultBackend` or `rules` must be specified'));
-  if (defaultBackend !== undefined) errors.push(...validateBackend(defaultBackend, 'spec.defaultBackend'));
-  rules.forEach((rule, i) => errors.push(...validateRule(rule, `spec.rules[${i}]`)));
+  if (defaultBackend !== undefined) errors.push(...validateBackend(defaultBackend, 'spec.defaultBackend', checkName));
+  rules.forEach((rule, i) => errors.push(...validateRule(rule, `spec.rules[${i}]`, checkName)));
   tls.forEach((each, i) => errors.push(...validateTls(each, `spec.tls[${i}]`)));
   if (ingressClassName !== undefined)
     errors.push(...complaints('spec.ingressClassName', ingressClassName, dns1123Subdomain(ingressClassName)));
   return errors;
 }
 
-function validateRule({ host = '', http }: IngressRule, path: string): FieldErrors {
+function validateRule({ host = '', http }: IngressRule, path: string, checkName: NameCheck): FieldErrors {
   const errors: FieldErrors = [];
   if (host !== '') {
     if (isIP(host)) errors.push(invalid(`${path}.host`, host, 'must be a DNS name, not an IP address'));
@@ -87,14 +103,18 @@ function validateRule({ host = '', http }: IngressRule, path: string): FieldErro
   if (http === undefined) return errors;
   const { paths = [] } = http as Partial<typeof http>;
   if (paths.length === 0) errors.push(required(`${path}.http.paths`));
-  paths.forEach((each, i) => errors.push(...validatePath(each, `${path}.http.paths[${i}]`)));
+  paths.forEach((each, i) => errors.push(...validatePath(each, `${path}.http.paths[${i}]`, checkName)));
   return errors;
 }
 
 const FORBIDDEN_PARTS = ['//', '/./', '/../', '%2f', '%2F'];
 const FORBIDDEN_ENDS = ['/..', '/.'];
 
-function validatePath({ path = '', pathType, backend }: HTTPIngressPath, at: string): FieldErrors {
+function validatePath(
+  { path = '', pathType, backend }: HTTPIngressPath,
+  at: string,
+  checkName: NameCheck,
+): FieldErrors {
   const errors: FieldErrors = [];
   const absolute = path.startsWith('/') ? [] : [invalid(`${at}.path`, path, 'must be an absolute path')];
   if ((pathType as string | undefined) === undefined || pathType === '')
@@ -108,10 +128,10 @@ function validatePath({ path = '', pathType, backend }: HTTPIngressPath, at: str
   } else if (pathType === 'ImplementationSpecific') {
     if (path !== '') errors.push(...absolute);
   } else errors.push(notInSet(`${at}.pathType`, pathType, ['Exact', 'ImplementationSpecific', 'Prefix']));
-  return [...errors, ...validateBackend(backend, `${at}.backend`)];
+  return [...errors, ...validateBackend(backend, `${at}.backend`, checkName)];
 }
 
-function validateBackend({ service, resource }: IngressBackend, path: string): FieldErrors {
+function validateBackend({ service, resource }: IngressBackend, path: string, checkName: NameCheck): FieldErrors {
   if (service !== undefined && resource !== undefined)
     return [invalid(path, '', 'cannot set both resource and service backends')];
   if (resource !== undefined) {
@@ -123,7 +143,7 @@ function validateBackend({ service, resource }: IngressBackend, path: string): F
   const errors =
     service.name === ''
       ? [required(`${path}.service.name`)]
-      : complaints(`${path}.service.name`, service.name, dns1035Label(service.name));
+      : complaints(`${path}.service.name`, service.name, checkName(service.name));
   if (name !== '' && number !== 0) errors.push(invalid(path, '', 'cannot set both port name & port number'));
   else if (name !== '') errors.push(...complaints(`${path}.service.port.name`, name, portName(name)));
   else if (number === 0) errors.push(required(path, 'port name or number is required'));

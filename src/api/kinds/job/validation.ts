@@ -2,16 +2,19 @@
 import { deepEqual } from '../../../lib/json.ts';
 import { dns1123Label } from '../../names.ts';
 import { matchesLabels } from '../../selector.ts';
-import type { Job, JobSpec, PodTemplateSpec } from '../../types.gen.ts';
+import type { Container, Job, JobSpec, PodTemplateSpec } from '../../types.gen.ts';
 import type { FieldError, FieldErrors } from '../../validation/field.ts';
 import { IMMUTABLE, invalid, required } from '../../validation/field.ts';
-import { dumpPodTemplate, goDump } from '../../validation/go-dump.ts';
+import { dumpPodSpec, dumpPodTemplate, goDump } from '../../validation/go-dump.ts';
 import { validateJobSpec } from '../../validation/job-spec.ts';
 import { validateLabelSelector } from '../../validation/label-selector.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { tryLabelSelector, validateTemplateLabels } from '../../validation/pod-template.ts';
 import { JOB } from './kind.ts';
 import { generatedLabels } from './selector.ts';
+import { hasFeature } from '../../features.ts';
+import type { KubernetesRelease } from '../../releases.ts';
+import { isConditionTrue } from '../../conditions.ts';
 
 export function validateJob(job: Job): FieldErrors {
   return validateWith(job, validateSpec(job.spec));
@@ -61,7 +64,7 @@ function validateHostnames({ metadata: { name }, spec }: Job): FieldErrors {
 }
 
 /** Upstream checks the spec twice, and an error's details list both. */
-export function validateJobUpdate(next: Job, old: Job): FieldErrors {
+export function validateJobUpdate(next: Job, old: Job, release: KubernetesRelease): FieldErrors {
   const spec = validateSpec(next.spec);
   return [
     ...validateWith(next, spec),
@@ -69,7 +72,7 @@ export function validateJobUpdate(next: Job, old: Job): FieldErrors {
     ...spec,
     ...validateCompletions(next.spec, old.spec),
     ...fixed('selector', next, old),
-    ...validateTemplate(next, old),
+    ...validateTemplate(next, old, release),
     ...fixed('completionMode', next, old),
     ...fixed('podFailurePolicy', next, old, (policy) => goDump('PodFailurePolicy', policy)),
     ...fixed('backoffLimitPerIndex', next, old),
@@ -99,13 +102,29 @@ function validateCompletions(next: JobSpec, old: JobSpec): FieldErrors {
     : [error('can only be modified in tandem with spec.parallelism')];
 }
 
-/** A suspended job that never started can get other rules for the scheduler, for example from a queue. */
-function validateTemplate(next: Job, old: Job): FieldErrors {
-  const isMutable = old.spec.suspend === true && old.status?.startTime === undefined;
+/** A queue can change where a suspended Job's Pods will run and, in later releases, what they request. */
+function validateTemplate(next: Job, old: Job, release: KubernetesRelease): FieldErrors {
+  const { startTime, conditions, active = 0 } = old.status ?? {};
+  const isIdle = hasFeature(release, 'MutableSchedulingDirectivesForSuspendedJobs')
+    ? active === 0 && (startTime === undefined || isConditionTrue(conditions, 'Suspended'))
+    : startTime === undefined;
+  const isMutable = old.spec.suspend === true && isIdle;
+  if (isMutable && hasFeature(release, 'MutablePodResourcesForSuspendedJobs')) {
+    const [after, before] = [next, old].map(({ spec }) => withoutScheduling(withoutResources(spec.template)));
+    return deepEqual(after, before)
+      ? []
+      : [invalid('spec.template.spec', dumpPodSpec({ ...next.spec.template.spec }), IMMUTABLE)];
+  }
   const compared = isMutable ? withoutScheduling : (template: PodTemplateSpec): unknown => template;
   return deepEqual(compared(next.spec.template), compared(old.spec.template))
     ? []
     : [invalid('spec.template', dumpPodTemplate(next.spec.template), IMMUTABLE)];
+}
+
+function withoutResources({ spec }: PodTemplateSpec): PodTemplateSpec {
+  const strip = (containers: readonly Container[] = []) =>
+    containers.map((container) => ({ ...container, resources: {} }));
+  return { spec: { ...spec, containers: strip(spec.containers), initContainers: strip(spec.initContainers) } };
 }
 
 function withoutScheduling({ metadata, spec }: PodTemplateSpec): unknown {

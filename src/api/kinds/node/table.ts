@@ -4,6 +4,7 @@ import { conditionOf } from '../../conditions.ts';
 import type { Table } from '../../table.ts';
 import { AGE, NAME, NONE, UNKNOWN, ageOf } from '../../table.ts';
 import type { Node } from '../../types.gen.ts';
+import { hasFeature } from '../../features.ts';
 
 const ROLE_PREFIX = 'node-role.kubernetes.io/';
 const ROLE_LABEL = 'kubernetes.io/role';
@@ -21,9 +22,10 @@ export const nodeTable: Table<Node> = {
     { name: 'Kernel-Version', wide: true },
     { name: 'Container-Runtime', wide: true },
   ],
-  cells(object, now) {
+  cells(object, now, release) {
     const node = object;
     const info = node.status?.nodeInfo;
+    const architecture = release && hasFeature(release, 'NodeArchitectureColumn') ? info?.architecture : undefined;
     return [
       node.metadata.name,
       statusOf(node),
@@ -33,7 +35,7 @@ export const nodeTable: Table<Node> = {
       addressOf(node, 'InternalIP'),
       addressOf(node, 'ExternalIP'),
       orUnknown(info?.osImage),
-      orUnknown(info?.kernelVersion),
+      orUnknown(info?.kernelVersion) + (architecture ? ` (${architecture})` : ''),
       orUnknown(info?.containerRuntimeVersion),
     ];
   },

@@ -9,6 +9,7 @@ import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/m
 import { immutable } from '../../validation/storage.ts';
 import { RESOURCE_CLAIM } from './kind.ts';
 import { validateClaimStatus } from './status.ts';
+import { deviceWarnings } from '../../devices/warnings.ts';
 
 export const resourceClaimDefinition = define<ResourceClaim>({
   kind: RESOURCE_CLAIM,
@@ -16,12 +17,13 @@ export const resourceClaimDefinition = define<ResourceClaim>({
   defaultsOnlySpec: true,
   prepareForCreate: dropStatus,
   prepareForUpdate: keepStatus,
-  validate: (claim) => [
+  validate: (claim, release) => [
     ...validateObjectMeta(RESOURCE_CLAIM, claim),
-    ...validateDeviceClaim(claim.spec.devices, 'spec.devices'),
+    ...validateDeviceClaim(claim.spec.devices, 'spec.devices', release),
   ],
   validateUpdate: (next, old) => [...validateObjectMetaUpdate(next, old), ...immutable('spec', next.spec, old.spec)],
   validateStatusUpdate: validateClaimStatus,
+  warnings: deviceWarnings,
   table: {
     columns: [NAME, { name: 'State' }, AGE],
     cells: (claim, now) => [claim.metadata.name, stateOf(claim), ageOf(claim, now)],

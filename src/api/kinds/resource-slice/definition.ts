@@ -10,6 +10,7 @@ import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/m
 import { validateNodeSelector } from '../../validation/scheduling.ts';
 import { immutable, validateDriverName } from '../../validation/storage.ts';
 import { RESOURCE_SLICE } from './kind.ts';
+import { deviceWarnings } from '../../devices/warnings.ts';
 
 const MAX_DEVICES = 128;
 const ONE_PLACE = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
@@ -25,6 +26,7 @@ export const resourceSliceDefinition = define<ResourceSlice>({
     ...immutable('spec.driver', next.spec.driver, old.spec.driver),
     ...immutable('spec.nodeName', next.spec.nodeName, old.spec.nodeName),
   ],
+  warnings: deviceWarnings,
   table: {
     columns: [NAME, { name: 'Node' }, { name: 'Driver' }, { name: 'Pool' }, AGE],
     cells: (slice, now) => {

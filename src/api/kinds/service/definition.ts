@@ -13,6 +13,8 @@ import {
 import { rangeWarnings } from '../../validation/ip.ts';
 import { SERVICE } from './kind.ts';
 import { serviceTable } from './table.ts';
+import { hasFeature } from '../../features.ts';
+import type { KubernetesRelease } from '../../releases.ts';
 
 type Spec = Mutable<ServiceSpec>;
 
@@ -32,7 +34,7 @@ export const serviceDefinition = define<Service>({
     keepAllocated(service.spec, old.spec);
     normalizeClusterIPs(service.spec, old.spec);
   },
-  validate: (service) => [...validateService(service), ...validateFamilies(service.spec)],
+  validate: (service, release) => [...validateService(service, release), ...validateFamilies(service.spec)],
   validateUpdate: validateServiceUpdate,
   validateStatusUpdate: validateServiceStatus,
   warnings: serviceWarnings,
@@ -40,7 +42,7 @@ export const serviceDefinition = define<Service>({
 });
 
 /** Models GetWarningsForService of pkg/api/service. */
-function serviceWarnings({ metadata, spec }: Service): string[] {
+function serviceWarnings({ metadata, spec }: Service, _isNew: boolean, release: KubernetesRelease): string[] {
   const { type = 'ClusterIP', loadBalancerIP = '', externalIPs = [], externalName = '' } = spec;
   const warnings: string[] = [];
   const ignored = (field: string, when: string): void => void warnings.push(`spec.${field} is ignored ${when}`);
@@ -52,6 +54,9 @@ function serviceWarnings({ metadata, spec }: Service): string[] {
     if (externalIPs.length > 0) ignored('externalIPs', 'for headless services');
     if ((spec.sessionAffinity ?? 'None') !== 'None') ignored('SessionAffinity', 'for headless services');
   }
+  const usesExternalIPs = externalIPs.length > 0 && !isHeadless(spec) && type !== 'ExternalName';
+  if (usesExternalIPs && hasFeature(release, 'ExternalIPsDeprecated'))
+    warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
   (spec.loadBalancerSourceRanges ?? []).forEach((range, i) =>
     warnings.push(...rangeWarnings(`spec.loadBalancerSourceRanges[${i}]`, range)),
   );

@@ -18,6 +18,7 @@ import {
 } from '../../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { STORAGE_CLASS } from './kind.ts';
+import { hasFeature } from '../../features.ts';
 
 const BINDING_MODES = ['Immediate', 'WaitForFirstConsumer'];
 const POLICIES = ['Delete', 'Retain'];
@@ -29,10 +30,12 @@ export const storageClassDefinition = define<StorageClass>({
     storageClass.volumeBindingMode ??= 'Immediate';
   },
   validate: (storageClass) => [...validateObjectMeta(STORAGE_CLASS, storageClass), ...validateFields(storageClass)],
-  validateUpdate(next, old) {
+  validateUpdate(next, old, release) {
     const errors = validateObjectMetaUpdate(next, old);
     for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
-      if (!deepEqual(next[field], old[field])) errors.push(forbiddenField(field, `updates to ${field} are forbidden.`));
+      if (deepEqual(next[field], old[field])) continue;
+      if (hasFeature(release, 'StorageClassImmutableErrors')) errors.push(invalid(field, next[field], IMMUTABLE));
+      else errors.push(forbiddenField(field, `updates to ${field} are forbidden.`));
     }
     const { volumeBindingMode: mode } = next;
     return mode === old.volumeBindingMode ? errors : [...errors, invalid('volumeBindingMode', mode, IMMUTABLE)];

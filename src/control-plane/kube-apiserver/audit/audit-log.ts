@@ -107,8 +107,8 @@ class Observation implements AuditRecord {
     };
   }
 
-  begin({ info, user, userAgent, exchange: { request, peer } }: RequestContext, auditID: string): void {
-    this.#rule = ruleFor(this.#policy, user, info);
+  begin({ release, info, user, userAgent, exchange: { request, peer } }: RequestContext, auditID: string): void {
+    this.#rule = ruleFor(this.#policy, user, info, release);
     const { group, version, resource, subresource, namespace, name } = info;
     const given = (facts: Readonly<Record<string, string>>): object =>
       Object.fromEntries(Object.entries(facts).filter(([, fact]) => fact !== ''));

@@ -1,6 +1,8 @@
 // Decides how much of a request the audit log contains. Models apiserver/pkg/audit/policy.
 import type { User } from '../auth.ts';
 import type { RequestInfo } from '../request-info.ts';
+import { hasFeature } from '../../../api/features.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
 
 export type Level = 'None' | 'Metadata' | 'Request' | 'RequestResponse';
 export type Stage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic';
@@ -43,20 +45,20 @@ export function problemOf({ kind, apiVersion, rules = [] }: Policy & Record<stri
 }
 
 /** The first matching rule decides. */
-export function ruleFor(policy: Policy, user: User, info: RequestInfo): Rule {
+export function ruleFor(policy: Policy, user: User, info: RequestInfo, release: KubernetesRelease): Rule {
   const { rules = [], omitStages = [], omitManagedFields = false } = policy;
-  const rule = rules.find((each) => matches(each, user, info)) ?? { level: 'None' };
+  const rule = rules.find((each) => matches(each, user, info, release)) ?? { level: 'None' };
   return { omitManagedFields, ...rule, omitStages: [...omitStages, ...(rule.omitStages ?? [])] };
 }
 
-function matches(rule: Rule, user: User, info: RequestInfo): boolean {
+function matches(rule: Rule, user: User, info: RequestInfo, release: KubernetesRelease): boolean {
   const { users = [], userGroups = [], verbs = [], namespaces = [], resources = [], nonResourceURLs = [] } = rule;
   if (users.length > 0 && !users.includes(user.name)) return false;
   if (userGroups.length > 0 && !userGroups.some((group) => user.groups.includes(group))) return false;
   if (verbs.length > 0 && !verbs.includes(info.verb)) return false;
   if (namespaces.length > 0 || resources.length > 0) {
     if (!info.isResourceRequest || (namespaces.length > 0 && !namespaces.includes(info.namespace))) return false;
-    return resources.length === 0 || resources.some((each) => concerns(each, info));
+    return resources.length === 0 || resources.some((each) => concerns(each, info, release));
   }
   if (nonResourceURLs.length === 0) return true;
   return !info.isResourceRequest && nonResourceURLs.some((url) => isUrl(url, info.path));
@@ -65,8 +67,9 @@ function matches(rule: Rule, user: User, info: RequestInfo): boolean {
 function concerns(
   { group = '', resources = [], resourceNames = [] }: Resources,
   { group: ofRequest, resource, subresource, name }: RequestInfo,
+  release: KubernetesRelease,
 ): boolean {
-  if (group !== ofRequest) return false;
+  if (group !== ofRequest && !(group === '*' && hasFeature(release, 'AuditWildcardGroup'))) return false;
   if (resources.length === 0) return true;
   if (resourceNames.length > 0 && !resourceNames.includes(name)) return false;
   const whole = subresource === '' ? resource : `${resource}/${subresource}`;

@@ -1,19 +1,22 @@
 // Models apiserver/pkg/endpoints/filters/impersonation.
 import { unescapeUrl } from '../../../lib/url.ts';
 import type { ApiError } from '../../../api/status.ts';
-import type { Attributes, Authorizer, User } from '../auth.ts';
-import { ANONYMOUS, AUTHENTICATED, forbiddenByAuthorizer } from '../auth.ts';
+import type { Attributes, User } from '../auth.ts';
+import { ANONYMOUS, AUTHENTICATED, forbiddenByAuthorizer, MASTERS, nodeOfUser } from '../auth.ts';
 import { accountUser } from './service-account-tokens.ts';
+import { hasFeature } from '../../../api/features.ts';
+import type { Server } from '../server.ts';
 
 type Headers = Readonly<Record<string, string>>;
 
+const AUTHENTICATION = 'authentication.k8s.io';
 const EXTRA = 'impersonate-extra-';
 
 /** The request impersonates groups or extra fields without a user. */
 export class NobodyToBe extends Error {}
 
 /** Returns the impersonated user, or undefined if the request names none. Throws ApiError if the user may not do this. */
-export function impersonated(user: User, headers: Headers, authorizer: Authorizer): User | undefined {
+export function impersonated(server: Server, user: User, headers: Headers, request: Attributes): User | undefined {
   if (!Object.keys(headers).some((header) => header.startsWith('impersonate-'))) return undefined;
   const name = headers['impersonate-user'] ?? '';
   const groups = listOf(headers['impersonate-group']);
@@ -25,31 +28,55 @@ export function impersonated(user: User, headers: Headers, authorizer: Authorize
   }
   const account = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name);
   const [, namespace = '', accountName = ''] = account ?? [];
-  check(
+  const identity =
     account === null
       ? attributesOf('', 'users', name)
-      : { ...attributesOf('', 'serviceaccounts', accountName), namespace },
-  );
-  for (const group of groups) check(attributesOf('', 'groups', group));
-  if (uid !== '') check(attributesOf('authentication.k8s.io', 'uids', uid));
-  for (const [key, values] of extra) {
-    for (const value of values)
-      check({ ...attributesOf('authentication.k8s.io', 'userextras', value), subresource: key });
-  }
-  return {
+      : { ...attributesOf('', 'serviceaccounts', accountName), namespace };
+  const details = [
+    ...groups.map((group) => attributesOf('', 'groups', group)),
+    ...(uid === '' ? [] : [attributesOf(AUTHENTICATION, 'uids', uid)]),
+    ...extra.flatMap(([key, values]) =>
+      values.map((value) => ({ ...attributesOf(AUTHENTICATION, 'userextras', value), subresource: key })),
+    ),
+  ];
+  const wanted = {
     name,
     groups: completed(name, groups, account === null ? [] : accountUser(namespace, accountName).groups),
     ...(uid === '' ? {} : { uid }),
     ...(extra.length === 0 ? {} : { extra: Object.fromEntries(extra) }),
   };
+  const isConstrained = hasFeature(server.release, 'ConstrainedImpersonation') && !groups.includes(MASTERS);
+  let firstDenial: ApiError | undefined;
+  for (const [mode, target] of isConstrained ? constrainedModes(user, identity, details.length > 0) : []) {
+    const denial = denialOf(server, user, [
+      { ...request, verb: `impersonate-on:${mode}:${request.verb}` },
+      ...[target, ...details].map((part) => ({ ...part, group: AUTHENTICATION, verb: `impersonate:${mode}` })),
+    ]);
+    if (denial === undefined)
+      return target.resource === 'nodes' ? { name, groups: ['system:nodes', AUTHENTICATED] } : wanted;
+    firstDenial ??= denial;
+  }
+  const denial = denialOf(server, user, [identity, ...details]);
+  if (denial !== undefined) throw firstDenial ?? denial;
+  return wanted;
+}
 
-  function check(attributes: Attributes): void {
-    const verdict = authorizer.authorize(user, attributes);
-    if (!verdict.allowed) throw refused(attributes, verdict.reason);
+/** The modes of constrained impersonation that fit an identity, each with the resource that it authorizes. */
+function constrainedModes(user: User, identity: Attributes, hasDetails: boolean): [string, Attributes][] {
+  const node = /^system:node:(.+)$/.exec(identity.name)?.[1];
+  if (node === undefined && identity.resource === 'users') return [['user-info', identity]];
+  if (hasDetails) return [];
+  if (node === undefined) return [['serviceaccount', identity]];
+  const arbitrary: [string, Attributes] = ['arbitrary-node', attributesOf('', 'nodes', node)];
+  return node === nodeOfUser(user) ? [['associated-node', attributesOf('', 'nodes', '*')], arbitrary] : [arbitrary];
+}
+
+function denialOf({ authorizer }: Server, user: User, needed: readonly Attributes[]): ApiError | undefined {
+  for (const attributes of needed) {
+    const { allowed, reason } = authorizer.authorize(user, attributes);
+    if (!allowed) return forbiddenByAuthorizer(user, attributes, reason);
   }
-  function refused(attributes: Attributes, reason: string | undefined): ApiError {
-    return forbiddenByAuthorizer(user, attributes, reason);
-  }
+  return undefined;
 }
 
 /** Go's text for the requested references without a user. */

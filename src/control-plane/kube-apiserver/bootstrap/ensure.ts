@@ -1,7 +1,7 @@
-import type { KubeObject } from '../../../api/types.gen.ts';
+import type { ClusterRole, KubeObject } from '../../../api/types.gen.ts';
 import type { Server } from '../server.ts';
-import type { Content } from './policy.ts';
-import { FLOW_SCHEMA } from '../../../api/kinds/index.ts';
+import { parseRule, type Content } from './policy.ts';
+import { CLUSTER_ROLE, FLOW_SCHEMA } from '../../../api/kinds/index.ts';
 import { trackUpdate } from '../../../api/managed-fields/managers.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { prepareForCreate, withDefaults } from '../../../api/strategy/index.ts';
@@ -10,6 +10,8 @@ import { complete, LOOPBACK } from '../controllers/system-objects.ts';
 import { dangling } from '../flow-control/dangling.ts';
 import { withMember, withMetadata } from '../storage/objects.ts';
 import { uidFrom } from '../uid.ts';
+import { missingRules } from '../../../api/policy-rules.ts';
+import { addedRules } from './added-rules.ts';
 
 /** Keys per transaction. etcd accepts 128 operations. */
 const BATCH = 100;
@@ -57,4 +59,24 @@ function made(server: Server, { kind, ...content }: Content): KubeObject {
   return kind === FLOW_SCHEMA
     ? withMember(prepared, 'status', { conditions: [dangling(object, true, now)] })
     : prepared;
+}
+
+/** Adds this release's new permissions to the default roles that an older server created. Models rbac/reconciliation. */
+export async function reconcileRoles(server: Server): Promise<void> {
+  const resource = server.storage(CLUSTER_ROLE);
+  for (const { role: name, rule } of addedRules(server.release)) {
+    const transform = (stored: KubeObject | undefined): KubeObject => {
+      const role = stored as ClusterRole;
+      const { rules = [], metadata } = role;
+      const isProtected = metadata.annotations?.['rbac.authorization.kubernetes.io/autoupdate'] === 'false';
+      if (isProtected || missingRules(rules, [parseRule(rule)]).length === 0) return role;
+      return withMember(role, 'rules', [...rules, parseRule(rule)]);
+    };
+    const cached = resource.cache.get(keyOf(CLUSTER_ROLE, undefined, name));
+    if (cached === undefined || transform(cached) === cached) continue;
+    // Like the roles' creation, this skips admission, so a broken webhook can't keep the server from starting.
+    await server.store.update(keyOf(CLUSTER_ROLE, undefined, name), cached, async (stored) =>
+      transform(stored ?? cached),
+    );
+  }
 }

@@ -4,6 +4,8 @@ import { CLUSTER_ROLE, CLUSTER_ROLE_BINDING, ROLE, ROLE_BINDING, SERVICE_ACCOUNT
 import type { PolicyRule, RoleRef, Subject } from '../../../api/types.gen.ts';
 import { CLUSTER_ROLES } from './cluster-roles.ts';
 import { CONTROLLER_ROLES } from './controller-roles.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
+import { addedRules } from './added-rules.ts';
 
 /** An object without the server's own fields. */
 export interface Content {
@@ -119,13 +121,17 @@ export function controllerAccounts(): Content[] {
 }
 
 /** Objects in the order of creation: bindings follow their roles. */
-export function policyObjects(isReadyMade: boolean): Content[] {
+export function policyObjects(isReadyMade: boolean, release: KubernetesRelease): Content[] {
+  const added = addedRules(release);
+  const addedTo = (name: string): string[] => added.filter(({ role }) => role === name).map(({ rule }) => rule);
   const controllers = Object.entries(CONTROLLER_ROLES).map(
     ([name, rules]) => [`system:controller:${name}`, rules] as const,
   );
   return [
     ...Object.keys(AGGREGATED).map(aggregatedRole),
-    ...[...Object.entries(CLUSTER_ROLES), ...controllers].map(([name, rules]) => clusterRole(name, rules)),
+    ...[...Object.entries(CLUSTER_ROLES), ...controllers].map(([name, rules]) =>
+      clusterRole(name, [...rules, ...addedTo(name)]),
+    ),
     ...Object.entries(BINDINGS).map(([name, subjects]) => clusterBinding(name, subjects)),
     ...controllers.map(([name]) =>
       clusterBinding(name, [`ServiceAccount:kube-system/${name.slice('system:controller:'.length)}`]),

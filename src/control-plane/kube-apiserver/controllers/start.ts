@@ -5,7 +5,7 @@ import { MILLISECOND, SECOND } from '../../../lib/time.ts';
 import { EtcdFailure } from '../storage/etcd-client.ts';
 import { startAvailability } from '../aggregation/availability.ts';
 import { localApiServices } from '../bootstrap/api-services.ts';
-import { ensureAll } from '../bootstrap/ensure.ts';
+import { ensureAll, reconcileRoles } from '../bootstrap/ensure.ts';
 import { flowControlObjects } from '../bootstrap/flow-control.ts';
 import { controllerAccounts, policyObjects } from '../bootstrap/policy.ts';
 import { servesGroupVersion } from '../discovery/groups.ts';
@@ -41,7 +41,7 @@ export function startControllers(server: Server, isReadyMade: boolean): void {
     startHooks.done(part);
   env.spawn(async () => {
     const policy = options.authorizationModes.includes('RBAC')
-      ? [...policyObjects(isReadyMade), ...controllerAccounts()]
+      ? [...policyObjects(isReadyMade, server.release), ...controllerAccounts()]
       : [];
     const isServed = (group: string, version: string): boolean => servesGroupVersion(server, group, version);
     await env.sleep(env.choices.random(`head start ${env.host}`).below(HEAD_START));
@@ -55,6 +55,7 @@ export function startControllers(server: Server, isReadyMade: boolean): void {
         ...localApiServices(isServed),
       ]),
     );
+    await untilDone(server, () => reconcileRoles(server));
     startHooks.done('rbac/bootstrap-roles');
     startHooks.done('start-system-namespaces-controller');
     startHooks.done('start-cluster-authentication-info-controller');

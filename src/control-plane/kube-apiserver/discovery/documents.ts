@@ -5,45 +5,50 @@ import { TEXTS } from 'virtual:kubernetes-texts';
 import { customOf } from '../../../api/custom-type.ts';
 import { customSchemas } from '../../../api/custom/openapi.ts';
 import type { Kind } from '../../../api/kind.ts';
-import { documentPath, openApiDocument, SERVED } from '../../../api/openapi.ts';
+import { documentPath, openApiDocument } from '../../../api/openapi.ts';
 import { bytesToText } from '../../../lib/byte-text.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { openApiV2 } from './openapi-v2.ts';
 import { swaggerBytes } from './openapi-v2-protobuf.ts';
 import { write } from './written.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
+import { kindsIn } from '../../../api/availability.ts';
+import { REVIEW_KINDS } from '../../../api/kinds/reviews.ts';
 
-/** By the last kind of a document, and its format. A custom kind belongs to one server, and a changed definition gives a new kind. */
+/** By the last kind of a document, then its release and format. A custom kind belongs to one server, and a changed definition gives a new kind. */
 const kept = new WeakMap<Kind, Map<string, { readonly kinds: readonly Kind[]; readonly written: Written }>>();
 
 /** The built-in kinds, then the custom kinds in an order that all servers share. */
 export function publishedKinds(server: Server): readonly Kind[] {
   const custom = server.registry.all.map(({ kind }) => kind).filter((kind) => customOf(kind) !== undefined);
-  return [...SERVED, ...sortBy(custom, documentPath, ({ plural }) => plural)];
+  return [...kindsIn(server.release), ...REVIEW_KINDS, ...sortBy(custom, documentPath, ({ plural }) => plural)];
 }
 
 /** The document of a group and version, or undefined if it is not served. */
-export function documentOf(all: readonly Kind[], path: string): Written | undefined {
+export function documentOf(release: KubernetesRelease, all: readonly Kind[], path: string): Written | undefined {
   const kinds = all.filter((kind) => documentPath(kind) === path);
-  return once(kinds, 'v3', () => write(openApiDocument(kinds, TEXTS, customSchemas(kinds, TEXTS, 'v3'))));
+  return once(release, kinds, 'v3', () =>
+    write(openApiDocument(release, kinds, TEXTS, customSchemas(kinds, TEXTS, 'v3'))),
+  );
 }
 
 /** All types as an OpenAPI v2 document. Protocol buffers come as byte text. */
-export function swagger(all: readonly Kind[], inProtobuf: boolean): Written | undefined {
-  const json = once(all, 'v2', () => {
+export function swagger(release: KubernetesRelease, all: readonly Kind[], inProtobuf: boolean): Written | undefined {
+  const json = once(release, all, 'v2', () => {
     const groups = pathsOf(all).map((path) => all.filter((kind) => documentPath(kind) === path));
-    const documents = groups.map((kinds) => openApiDocument(kinds, TEXTS));
-    return write(openApiV2(documents, customSchemas(all, TEXTS, 'v2')));
+    const documents = groups.map((kinds) => openApiDocument(release, kinds, TEXTS));
+    return write(openApiV2(release.gitVersion, documents, customSchemas(all, TEXTS, 'v2')));
   });
   if (json === undefined || !inProtobuf) return json;
-  return once(all, 'protobuf', () => ({
+  return once(release, all, 'protobuf', () => ({
     text: bytesToText(swaggerBytes(JSON.parse(json.text) as Record<string, unknown>)),
     hash: json.hash,
   }));
 }
 
 /** The answer of `/openapi/v3`. */
-export function indexOfDocuments(all: readonly Kind[]): string {
-  const linkOf = (path: string) => ({ serverRelativeURL: urlOf(path, documentOf(all, path)?.hash ?? '') });
+export function indexOfDocuments(release: KubernetesRelease, all: readonly Kind[]): string {
+  const linkOf = (path: string) => ({ serverRelativeURL: urlOf(path, documentOf(release, all, path)?.hash ?? '') });
   return JSON.stringify({ paths: Object.fromEntries(pathsOf(all).map((path) => [path, linkOf(path)])) });
 }
 
@@ -51,13 +56,19 @@ export function urlOf(path: string, hash: string): string {
   return `/openapi/v3/${path}?hash=${hash}`;
 }
 
-function once(kinds: readonly Kind[], format: string, make: () => Written): Written | undefined {
+function once(
+  release: KubernetesRelease,
+  kinds: readonly Kind[],
+  format: string,
+  make: () => Written,
+): Written | undefined {
   const last = kinds.at(-1);
   if (last === undefined) return undefined;
-  const known = kept.get(last)?.get(format);
+  const key = `${release.version} ${format}`;
+  const known = kept.get(last)?.get(key);
   if (known?.kinds.length === kinds.length && known.kinds.every((kind, i) => kind === kinds[i])) return known.written;
   const written = make();
-  kept.set(last, new Map(kept.get(last)).set(format, { kinds, written }));
+  kept.set(last, new Map(kept.get(last)).set(key, { kinds, written }));
   return written;
 }
 

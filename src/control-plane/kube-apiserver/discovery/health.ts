@@ -1,9 +1,10 @@
 // Models apiserver/pkg/server/healthz.
 import type { RequestContext } from '../context.ts';
 import type { Server } from '../server.ts';
-import { SECOND } from '../../../lib/time.ts';
+import { MINUTE, SECOND, YEAR } from '../../../lib/time.ts';
 import { respondPlain } from '../respond.ts';
 import { START_HOOKS } from '../start-hooks.ts';
+import { hasFeature } from '../../../api/features.ts';
 
 type Endpoint = 'healthz' | 'livez' | 'readyz';
 /** `etcd` asks the member in use, at most once per request. */
@@ -11,6 +12,8 @@ type Check = (server: Server, etcd: () => Promise<boolean>) => Promise<boolean> 
 
 /** Upstream's etcd check has this time-out. */
 const ETCD_TIMEOUT = 2 * SECOND;
+const STORAGE_READINESS_TIMEOUT = MINUTE;
+const LOOPBACK_CERTIFICATE_LIFETIME = 3 * YEAR;
 
 export async function handleHealth(
   server: Server,
@@ -20,7 +23,7 @@ export async function handleHealth(
 ): Promise<void> {
   let probe: Promise<boolean> | undefined;
   const etcd = (): Promise<boolean> => (probe ??= server.etcd.healthy(ETCD_TIMEOUT));
-  const checks = CHECKS[endpoint];
+  const checks = checksOf(server, endpoint);
   if (rest.length > 0) {
     const check = checks.get(rest.join('/'));
     if (check === undefined) respondPlain(ctx, 404, '404 page not found\n');
@@ -49,21 +52,26 @@ export async function handleHealth(
 }
 
 /** The checks of an endpoint in the order of its report. */
-function checksOf(endpoint: Endpoint): ReadonlyMap<string, Check> {
+function checksOf({ release, env, registry, started }: Server, endpoint: Endpoint): ReadonlyMap<string, Check> {
+  const hasNewChecks = hasFeature(release, 'StorageAndLoopbackHealthChecks');
+  const uptime = env.uptime() - started;
+  const areCachesReady = () => registry.builtIn.every(({ cached, cache }) => !cached || cache.ready);
   const fine: Check = () => true;
   const probe: Check = (_, etcd) => etcd();
   const checks = new Map<string, Check>([
     ['ping', fine],
     ['log', fine],
-    ['etcd', endpoint === 'livez' ? fine : probe],
   ]);
+  if (hasNewChecks && endpoint !== 'readyz')
+    checks.set('loopback-serving-certificate', () => uptime < LOOPBACK_CERTIFICATE_LIFETIME);
+  checks.set('etcd', endpoint === 'livez' ? fine : probe);
   if (endpoint === 'readyz') {
     checks.set('etcd-readiness', probe);
-    checks.set('informer-sync', ({ registry }) =>
-      registry.builtIn.every(({ cached, cache }) => !cached || cache.ready),
-    );
+    checks.set('informer-sync', areCachesReady);
   }
   for (const name of START_HOOKS) {
+    if (hasNewChecks && name === 'start-legacy-token-tracking-controller')
+      checks.set('poststarthook/storage-readiness', () => uptime > STORAGE_READINESS_TIMEOUT || areCachesReady());
     const isDone: Check = ({ startHooks }) => !startHooks.isPending(name);
     checks.set(`poststarthook/${name}`, isDone);
     if (name === 'kube-apiserver-autoregistration') checks.set('autoregister-completion', isDone);
@@ -74,11 +82,9 @@ function checksOf(endpoint: Endpoint): ReadonlyMap<string, Check> {
 }
 
 /** Paths such as `/livez/etcd`. */
-export function healthPaths(): readonly string[] {
-  return Object.entries(CHECKS).flatMap(([endpoint, checks]) => [
+export function healthPaths(server: Server): readonly string[] {
+  return (['healthz', 'livez', 'readyz'] as const).flatMap((endpoint) => [
     `/${endpoint}`,
-    ...[...checks.keys()].map((name) => `/${endpoint}/${name}`),
+    ...[...checksOf(server, endpoint).keys()].map((name) => `/${endpoint}/${name}`),
   ]);
 }
-
-const CHECKS = { healthz: checksOf('healthz'), livez: checksOf('livez'), readyz: checksOf('readyz') };

@@ -2,6 +2,7 @@
 import { componentMetrics } from '../../../client/component-metrics.ts';
 import { metricsText, type MetricSample } from '../../../lib/metrics-text.ts';
 import type { Server } from '../server.ts';
+import { deprecationOf } from '../deprecation.ts';
 
 const VERBS: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT' };
 
@@ -29,6 +30,12 @@ export function metricsOf(server: Server): string {
       samples: requests,
     },
     {
+      name: 'apiserver_requested_deprecated_apis',
+      help: '[STABLE] Gauge of deprecated APIs that have been requested, broken out by API group, version, resource, subresource, and removed_release.',
+      type: 'gauge',
+      samples: deprecatedApis(server, requests),
+    },
+    {
       name: 'apiserver_resource_objects',
       help: '[ALPHA] Number of stored objects at the time of last check split by kind. In case of a fetching error, the value will be -1.',
       type: 'gauge',
@@ -36,4 +43,17 @@ export function metricsOf(server: Server): string {
     },
     ...componentMetrics(env),
   ]);
+}
+
+/** None of the deprecated APIs that are served has a release in which it will be removed. */
+function deprecatedApis({ registry }: Server, requests: readonly MetricSample[]): MetricSample[] {
+  const samples = new Map<string, MetricSample>();
+  for (const request of requests) {
+    const { code, group = '', version = '', resource = '', subresource = '' } = request.labels ?? {};
+    const kind = registry.find(group, version, resource)?.kind;
+    if (code === '401' || code === '403' || kind === undefined || deprecationOf(kind) === undefined) continue;
+    const labels = { group, removed_release: '', resource, subresource, version };
+    samples.set(JSON.stringify(labels), { labels, value: 1 });
+  }
+  return [...samples.values()];
 }

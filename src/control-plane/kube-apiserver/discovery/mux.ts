@@ -20,8 +20,9 @@ import {
 import { handleHealth, healthPaths } from './health.ts';
 import { handleOpenApi } from './openapi.ts';
 import { OPENID } from './openid.ts';
-import { VERSION } from '../../../api/version.ts';
+import { versionInfo } from '../../../api/version.ts';
 import { write } from './written.ts';
+import { hasFeature } from '../../../api/features.ts';
 
 /** Handles all paths outside resources: discovery, version, health, OpenAPI. */
 export async function handleNonResource(server: Server, ctx: RequestContext): Promise<void> {
@@ -39,10 +40,12 @@ export async function handleNonResource(server: Server, ctx: RequestContext): Pr
   }
   const openId = OPENID[`/${segments.join('/')}`];
   if (openId !== undefined) openId(server, ctx);
-  else if (first === 'version' && segments.length === 1) respondPretty(ctx, 200, VERSION);
+  else if (first === 'version' && segments.length === 1) respondPretty(ctx, 200, versionInfo(server.release));
   else if (first === 'api' || first === 'apis') await discovery(server, ctx, first, segments.slice(1));
   else if (first === 'metrics' && segments.length === 1)
     respondPlain(ctx, 200, (await server.env.load(() => import('./metrics.ts'))).metricsOf(server));
+  else if (zPagesOf(server).includes(path))
+    (await server.env.load(() => import('./z-pages.ts'))).handleZPage(server, ctx, pathsOf(server));
   else if (first === 'openapi') await handleOpenApi(server, ctx, segments.slice(1));
   else if (first === '') respondPretty(ctx, 200, { paths: pathsOf(server) });
   else respondPlain(ctx, 404, '404 page not found\n');
@@ -122,8 +125,11 @@ function pathsOf(server: Server): readonly string[] {
     `/apis/${group}`,
     ...versionsOf(server, group).map((version) => `/apis/${group}/${version}`),
   ]);
-  return [...FIXED_PATHS, ...healthPaths(), ...groups].sort(compareStrings);
+  return [...FIXED_PATHS, ...zPagesOf(server), ...healthPaths(server), ...groups].sort(compareStrings);
 }
+
+const zPagesOf = ({ release }: Server): string[] =>
+  hasFeature(release, 'ComponentZPages') ? ['/flagz', '/statusz'] : [];
 
 const FIXED_PATHS = [
   ...Object.keys(OPENID),

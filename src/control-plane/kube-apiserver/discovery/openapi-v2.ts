@@ -1,9 +1,8 @@
 // Creates the Swagger 2.0 document for older clients from the OpenAPI v3 documents.
 import { isObject } from '../../../lib/json.ts';
-import { VERSION } from '../../../api/version.ts';
 
 /** `custom`: the schemas of custom kinds, which have the form of Swagger 2.0 already. */
-export function openApiV2(documents: readonly unknown[], custom: object): Record<string, unknown> {
+export function openApiV2(version: string, documents: readonly unknown[], custom: object): Record<string, unknown> {
   const definitions: Record<string, unknown> = {};
   const paths: Record<string, unknown> = {};
   for (const each of documents) {
@@ -14,7 +13,7 @@ export function openApiV2(documents: readonly unknown[], custom: object): Record
   }
   return {
     swagger: '2.0',
-    info: { title: 'Kubernetes', version: VERSION.gitVersion },
+    info: { title: 'Kubernetes', version },
     paths,
     definitions: { ...custom, ...definitions },
   };

@@ -17,12 +17,17 @@ export async function handleOpenApi(server: Server, ctx: RequestContext, rest: r
   const documents = await server.env.load(() => import('./documents.ts'));
   const kinds = documents.publishedKinds(server);
   if (version === 'v3' && path.length === 0) {
-    respondContent(ctx, 200, documents.indexOfDocuments(kinds), { 'content-type': 'text/plain; charset=utf-8' });
+    respondContent(ctx, 200, documents.indexOfDocuments(server.release, kinds), {
+      'content-type': 'text/plain; charset=utf-8',
+    });
     return;
   }
   const name = path.join('/');
   const inProtobuf = version === 'v2' && asksForProtobuf(ctx);
-  const document = version === 'v2' ? documents.swagger(kinds, inProtobuf) : documents.documentOf(kinds, name);
+  const document =
+    version === 'v2'
+      ? documents.swagger(server.release, kinds, inProtobuf)
+      : documents.documentOf(server.release, kinds, name);
   if (document === undefined) {
     respondPlain(ctx, 404, '404 page not found\n');
     return;

@@ -21,6 +21,7 @@ import { withMetadata } from '../storage/objects.ts';
 import { createObject, inNamespace } from './create.ts';
 import { respondForm } from './read.ts';
 import { checkName, updateObject } from './update.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
 
 export const APPLY_PATCH = 'application/apply-patch+yaml';
 
@@ -121,13 +122,20 @@ class Application {
     const { manager, info } = this.#ctx;
     const now = formatTime(this.#server.env.now());
     const writer = { manager, subresource: info.subresource, now };
-    return applyConfiguration(this.#resource.kind, live, this.#config, writer, this.#options.force);
+    return applyConfiguration(
+      this.#resource.kind,
+      live,
+      this.#config,
+      writer,
+      this.#options.force,
+      this.#server.release,
+    );
   }
 
   #read(object: Readonly<Record<string, unknown>>): KubeObject {
     const { kind } = this.#resource;
     const { namespace, name } = this.#ctx.info;
-    const decoded = readObject(kind, object);
+    const decoded = readObject(kind, object, this.#server.release);
     const placed = inNamespace(this.#resource, namespace, decoded);
     const named = (placed.metadata.name ?? '') === '' ? withMetadata(placed, { name }) : placed;
     checkName(named, name);
@@ -135,9 +143,9 @@ class Application {
   }
 }
 
-function readObject(kind: Kind, object: Readonly<Record<string, unknown>>): KubeObject {
+function readObject(kind: Kind, object: Readonly<Record<string, unknown>>, release: KubernetesRelease): KubeObject {
   try {
-    const { value } = decodeAs(kind, object);
+    const { value } = decodeAs(kind, object, release);
     return { metadata: {}, ...value, kind: kind.kind, apiVersion: apiVersionOf(kind) } as unknown as KubeObject;
   } catch (error) {
     if (error instanceof DecodeError)

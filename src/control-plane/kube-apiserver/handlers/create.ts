@@ -114,12 +114,12 @@ async function createNamed(
   const prepared = rules.stamp?.(plain, formatTime(server.env.now()), attributes.user) ?? plain;
   if (isFirst) attributes.request?.stages.enter('validate');
   else if (attributes.request) attributes.request.stages.name = prepared.metadata.name;
-  reject(validateCreate(kind, prepared) ?? validatePrivileged(server, kind, prepared));
+  reject(validateCreate(kind, prepared, server.release) ?? validatePrivileged(server, kind, prepared));
   const reservation = await rules.reserveForCreate?.(server, prepared, dryRun);
   const complete = reservation?.object ?? prepared;
   try {
     if (isFirst) {
-      for (const text of warningsFor(kind, complete)) attributes.warnings.push(text);
+      for (const text of warningsFor(kind, complete, true, server.release)) attributes.warnings.push(text);
       await checkAdmission(server, { ...attributes, name: complete.metadata.name }, complete, undefined);
     }
     const tracked = managedFields.length === 0 ? complete : withMetadata(complete, { managedFields });

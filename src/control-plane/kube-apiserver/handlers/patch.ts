@@ -131,7 +131,7 @@ function applyPatch(
   try {
     const problem = type === STRATEGIC_PATCH || isCustom ? undefined : typeProblem(patched, kind);
     if (problem !== undefined) throw new DecodeError(problem);
-    const { value, unknown } = decodeAs(kind, patched, current);
+    const { value, unknown } = decodeAs(kind, patched, ctx.release, current);
     const problems = validation === 'Ignore' ? [] : [...said, ...strictPatchProblems([], unknown)];
     const strict = `strict decoding error: ${problems.join(', ')}`;
     if (problems.length > 0 && validation === 'Strict') throw isCustom ? new DecodeError(strict) : badRequest(strict);

@@ -13,11 +13,14 @@ import { validateApproval } from '../../../api/validation/certificates.ts';
 import { asSigningRequest } from '../resources/certificate-signing-request.ts';
 import { asPod } from '../resources/pod.ts';
 import { member, withMember, withMetadata } from '../storage/objects.ts';
+import { hasFeature } from '../../../api/features.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
+import { withoutUndefined } from '../../../lib/json.ts';
 
 /** The changes that a subresource allows, and its checks. */
 export interface UpdateRules {
-  prepare(kind: Kind, next: KubeObject, current: KubeObject): KubeObject;
-  validate(kind: Kind, next: KubeObject, current: KubeObject): ApiError | undefined;
+  prepare(kind: Kind, next: KubeObject, current: KubeObject, release: KubernetesRelease): KubeObject;
+  validate(kind: Kind, next: KubeObject, current: KubeObject, release: KubernetesRelease): ApiError | undefined;
 }
 
 const MAIN: UpdateRules = { prepare: prepareForUpdate, validate: validateUpdate };
@@ -53,11 +56,19 @@ const BY_SUBRESOURCE: Readonly<Record<string, UpdateRules>> = {
       asInvalid(kind, next, validateEphemeralContainersUpdate(asPod(next), asPod(current))),
   },
   resize: {
-    prepare(kind, next, current) {
-      const containers = resized(asPod(current).spec.containers, asPod(next).spec.containers);
-      return prepareForUpdate(kind, withSpec(next, current, { containers }), current);
+    prepare(kind, next, current, release) {
+      const [wanted, { containers, initContainers }] = [asPod(next).spec, asPod(current).spec];
+      const resizesInit =
+        initContainers !== undefined && hasFeature(release, 'InPlacePodVerticalScalingInitContainers');
+      const change = {
+        containers: resized(containers, wanted.containers),
+        ...(resizesInit && { initContainers: resized(initContainers, wanted.initContainers ?? []) }),
+        ...(hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling') && { resources: wanted.resources }),
+      };
+      return prepareForUpdate(kind, withoutUndefined(withSpec(next, current, change)), current);
     },
-    validate: (kind, next, current) => asInvalid(kind, next, validatePodResize(asPod(next), asPod(current))),
+    validate: (kind, next, current, release) =>
+      asInvalid(kind, next, validatePodResize(asPod(next), asPod(current), release)),
   },
 };
 

@@ -7,6 +7,7 @@ import { trackUpdate } from '../../../api/managed-fields/managers.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { specChanged } from '../../../api/strategy/strategy.ts';
 import {
+  asInvalid,
   asWritten,
   definitionOf,
   prepareForCreate,
@@ -29,6 +30,8 @@ import { inNamespace, reject } from './create.ts';
 import { respondForm } from './read.ts';
 import { rulesOfUpdate } from './update-rules.ts';
 import { validatePrivileged } from './privileged.ts';
+import { hasFeature } from '../../../api/features.ts';
+import { RESOURCE_CLAIM } from '../../../api/kinds/index.ts';
 
 export interface UpdatePlan {
   readonly namespace: string;
@@ -193,7 +196,8 @@ class Update {
     const prepared = this.#prepare(admitted, current);
     if ('stages' in this.#ctx) this.#ctx.stages.enter('validate');
     const complete = await this.#reserve(prepared, current);
-    reject(rulesOfUpdate(this.#plan.subresource).validate(kind, complete, current));
+    if (kind === RESOURCE_CLAIM) await this.#authorizeClaimStatus(complete, current);
+    reject(rulesOfUpdate(this.#plan.subresource).validate(kind, complete, current, this.#server.release));
     if (this.#plan.subresource !== 'status') reject(validatePrivileged(this.#server, kind, complete));
     this.#warn(complete, current);
     await checkAdmission(this.#server, this.#attributes('UPDATE'), complete, current);
@@ -225,7 +229,7 @@ class Update {
     });
     const prepared = prepareForCreate(kind, identified);
     attributes.request?.stages.enter('validate');
-    reject(validateCreate(kind, prepared) ?? validatePrivileged(this.#server, kind, prepared));
+    reject(validateCreate(kind, prepared, this.#server.release) ?? validatePrivileged(this.#server, kind, prepared));
     this.reservation = await this.#resource.rules.reserveForCreate?.(this.#server, prepared, this.#plan.dryRun);
     const complete = this.reservation?.object ?? prepared;
     this.#warn(complete);
@@ -247,6 +251,14 @@ class Update {
 
   #authorize(next: KubeObject, current: KubeObject | undefined): void {
     this.#resource.rules.authorize?.(this.#server, this.#resource, this.#ctx.user, next, current);
+  }
+
+  async #authorizeClaimStatus(next: KubeObject, current: KubeObject): Promise<void> {
+    const { env, release, authorizer } = this.#server;
+    if (this.#plan.subresource !== 'status' || !('info' in this.#ctx)) return;
+    if (!hasFeature(release, 'DRAResourceClaimGranularStatusAuthorization')) return;
+    const { authorizeClaimStatus } = await env.load(() => import('../auth/claim-status.ts'));
+    reject(asInvalid(RESOURCE_CLAIM, next, authorizeClaimStatus(authorizer, this.#ctx, next, current)));
   }
 
   #attributes(operation: 'CREATE' | 'UPDATE'): Parameters<typeof admit>[1] {
@@ -283,7 +295,7 @@ class Update {
   #prepare(next: KubeObject, current: KubeObject): KubeObject {
     const { kind, rules } = this.#resource;
     const kept = withMetadata(next, { resourceVersion: current.metadata.resourceVersion });
-    const prepared = rulesOfUpdate(this.#plan.subresource).prepare(kind, kept, current);
+    const prepared = rulesOfUpdate(this.#plan.subresource).prepare(kind, kept, current, this.#server.release);
     return rules.stampUpdate?.(prepared, current, formatTime(this.#server.env.now())) ?? prepared;
   }
 
@@ -296,7 +308,8 @@ class Update {
   #warn(object: KubeObject, old?: KubeObject): void {
     if (this.#warned) return;
     const { kind } = this.#resource;
-    const texts = old === undefined || specChanged(object, old) ? warningsFor(kind, object, false) : [];
+    const texts =
+      old === undefined || specChanged(object, old) ? warningsFor(kind, object, false, this.#server.release) : [];
     const added =
       old !== undefined && this.#plan.subresource === '' && definitionOf(kind).updateWarnings?.(object, old);
     for (const text of texts.concat(added || [])) {

@@ -77,7 +77,14 @@ const applyScale: Handler = async (server, ctx, resource) => {
     const writer = { manager: ctx.manager, subresource: 'scale', now: formatTime(server.env.now()) };
     // A scale has no annotations, so the one of client-side apply plays no part.
     const live = withMetadata(object, { annotations: undefined });
-    const { object: changed, entries } = applyConfiguration(resource.kind, live, { ...said }, writer, force);
+    const { object: changed, entries } = applyConfiguration(
+      resource.kind,
+      live,
+      { ...said },
+      writer,
+      force,
+      ctx.release,
+    );
     const { spec } = changed === undefined ? current : scale;
     return { ...withMetadata(scale, { managedFields: entries }), spec };
   });

@@ -2,7 +2,7 @@ import { stringifyJson } from '../../../lib/json-int64.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { RequestContext } from '../context.ts';
 import type { ServedResource, Server } from '../server.ts';
-import type { Column, Table } from '../../../api/table.ts';
+import type { Cell, Column } from '../../../api/table.ts';
 import { objectText } from '../../../api/object-text.ts';
 import { badRequest } from '../../../api/status.ts';
 import { tableOf } from './index.ts';
@@ -23,7 +23,7 @@ export function tableText(
   }
   const now = server.env.now();
   const ordered = printer.compare === undefined ? objects : [...objects].sort(printer.compare);
-  const rows = ordered.map((object) => rowText(printer, object, include, now));
+  const rows = ordered.map((object) => rowText(printer.cells(object, now, server.release), object, include));
   const columns = withColumns ? JSON.stringify(printer.columns.map(definitionOf)) : 'null';
   return `{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":${JSON.stringify(metadata)},"columnDefinitions":${columns},"rows":[${rows.join(',')}]}`;
 }
@@ -38,8 +38,8 @@ function definitionOf(column: Column): object {
   };
 }
 
-function rowText(printer: Table, object: KubeObject, include: string, now: number): string {
-  const cells = stringifyJson(printer.cells(object, now));
+function rowText(row: readonly Cell[], object: KubeObject, include: string): string {
+  const cells = stringifyJson(row);
   if (include === 'None') return `{"cells":${cells}}`;
   return `{"cells":${cells},"object":${include === 'Object' ? objectText(object) : partialText(object)}}`;
 }
