@@ -92,6 +92,8 @@ for (const [id, older] of versions.toReversed().flatMap(([, types]) => Object.en
   definitions[id] ??= { ...older, properties: {} };
   for (const [name, property] of Object.entries(older.properties ?? {})) definitions[id].properties[name] ??= property;
 }
+// This alpha field existed only in v1.35, and the packages with the API texts don't describe it.
+delete definitions[CORE + 'PodSpec'].properties.workloadRef;
 const ids = reach(ROOTS);
 const names = new Map(ids.map((id) => [id, nameOf(id)]));
 const shared = ids.filter((id) => ids.some((other) => other !== id && names.get(other) === names.get(id)));

@@ -19,6 +19,5 @@ export const ABSENT: Readonly<Record<MinorVersion, readonly string[]>> = {
     'VolumeMountStatus.volumeStatus',
   ],
   '1.36': [
-    'PodSpec.workloadRef',
   ],
 };

@@ -11,7 +11,7 @@ const DISABLED: Readonly<Record<string, readonly string[]>> = {
   DeviceAttribute: ['bools', 'ints', 'strings', 'versions'],
   LeaseSpec: ['preferredHolder', 'strategy'],
   Lifecycle: ['stopSignal'],
-  PodSpec: ['schedulingGroup', 'workloadRef'],
+  PodSpec: ['schedulingGroup'],
   PodStatus: ['nodeAllocatableResourceClaimStatuses'],
   VolumeMountStatus: ['volumeStatus'],
   VolumeProjection: ['clusterTrustBundle', 'podCertificate'],

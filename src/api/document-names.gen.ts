@@ -511,5 +511,4 @@ export const DOCUMENT_NAMES: Readonly<Record<string, string>> = {
   WebhookServiceReference: 'io.k8s.api.admissionregistration.v1.ServiceReference',
   WeightedPodAffinityTerm: 'io.k8s.api.core.v1.WeightedPodAffinityTerm',
   WindowsSecurityContextOptions: 'io.k8s.api.core.v1.WindowsSecurityContextOptions',
-  WorkloadReference: 'io.k8s.api.core.v1.WorkloadReference',
 };

@@ -22,8 +22,6 @@ const FEATURES = {
   MutablePodResourcesForSuspendedJobs: '1.36',
   /** Custom resources must fit the formats int32 and float. */
   CRDNumericFormats: '1.36',
-  /** A CustomResourceDefinition's conditions have an observedGeneration. */
-  CRDObservedGenerationTracking: '1.36',
   /** Five DRA gates are on upstream. Their fields get the warnings in devices/warnings.ts. */
   DRABetaFields: '1.36',
   /** Writing a claim's status needs resourceclaims/binding or resourceclaims/driver. */

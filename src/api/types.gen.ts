@@ -2396,7 +2396,6 @@ export interface PodSpec {
   readonly tolerations?: readonly Toleration[];
   readonly topologySpreadConstraints?: readonly TopologySpreadConstraint[];
   readonly volumes?: readonly Volume[];
-  readonly workloadRef?: WorkloadReference;
 }
 
 export interface PodStatus {
@@ -3531,10 +3530,4 @@ export interface WindowsSecurityContextOptions {
   readonly gmsaCredentialSpecName?: string;
   readonly hostProcess?: boolean;
   readonly runAsUserName?: string;
-}
-
-export interface WorkloadReference {
-  readonly name: string;
-  readonly podGroup: string;
-  readonly podGroupReplicaKey?: string;
 }
