@@ -1,5 +1,4 @@
 // Programs that `kubectl exec` can run in the images of the cluster's components. Their first processes have workers of their own.
-import { imageRelease } from '../../../api/releases.ts';
 import { buildOf, coreDnsBanner } from '../../../client/builds.ts';
 import { etcdctlCommand } from '../../../cli/etcdctl/command.ts';
 import { NETWORK_TOOLS } from '../../../os/network-tools.ts';
