@@ -70,6 +70,54 @@ const FEATURES = {
   SortedDevicePools: '1.36',
 
   // kubectl and Helm
+  /** `apply --dry-run=client` merges the manifest into the live object. */
+  KubectlApplyDryRunMerge: '1.36',
+  /** `run` prints the output from before it attached, and a session ends by saying how to resume it. */
+  KubectlAttachSession: '1.36',
+  /** Words of other tools, such as `ls` and `inspect`, get a suggestion. */
+  KubectlCommandSuggestions: '1.36',
+  /** The error for a wrong container name lists the Pod's containers. */
+  KubectlContainerChoices: '1.36',
+  /** `debug` defaults to the general profile. */
+  KubectlDebugGeneralProfile: '1.36',
+  /** `describe` adds time zones, appProtocol and ResourceSlices, keeps acronyms, and drops the kube-proxy version. */
+  KubectlDescribeFields: '1.36',
+  /** `describe` shows events only for a single object. */
+  KubectlDescribeSingleEvents: '1.36',
+  /** `attach` and `run` have `--detach-keys`. */
+  KubectlDetachKeys: '1.36',
+  /** `diff` has `--show-secrets`. */
+  KubectlDiffShowSecrets: '1.36',
+  /** `drain` no longer says "cannot delete" twice. */
+  KubectlDrainMessage: '1.36',
+  /** `explain` prints externalDocs. */
+  KubectlExplainExternalDocs: '1.36',
+  /** `explain` has `-R`. */
+  KubectlExplainShorthand: '1.36',
+  /** `alpha kuberc` becomes `kuberc`, and `--overwrite` keeps what the command leaves out. */
+  KubectlKubercBeta: '1.36',
+  /** `label` says "modified" when it both adds and removes. */
+  KubectlLabelModified: '1.36',
+  /** `logs -f` waits for the container to start. */
+  KubectlLogsRetry: '1.36',
+  /** `scale -o` prints the new replica count. */
+  KubectlScaleOutput: '1.36',
+  /** `rollout undo` warns about objects that `apply` manages. */
+  KubectlUndoWarning: '1.36',
+  /** `wait` takes `--for` several times. */
+  KubectlWaitConditions: '1.36',
+  /** The targets of replacements are regular expressions. */
+  KustomizeReplacementPatterns: '1.36',
+  /** A replacement can reach into a string of JSON or YAML, which is rejected as not simulated. */
+  KustomizeStructuredReplacements: '1.36',
+  /** A null in a chart's own values.yaml is left out of `.Values`. */
+  HelmDropsNullDefaults: '1.36',
+  /** Errors about dependencies, version constraints and server-side apply are reworded. */
+  HelmErrorTexts: '1.36',
+  /** A template's last document keeps its trailing whitespace. */
+  HelmKeepsTrailingSpace: '1.36',
+  /** Templates have `mustToToml`. */
+  HelmMustToToml: '1.36',
 
   // kubeadm
   // kube-controller-manager's manifest no longer mounts the FlexVolume folder.

@@ -81,7 +81,7 @@ function fail(message: string): never {
   process.exit(2);
 }
 
-if (process.env['HELM'] === undefined && !existsSync(helm)) fail('set HELM to the path of Helm 4.1');
+if (process.env['HELM'] === undefined && !existsSync(helm)) fail('set HELM to the path of Helm 4.2');
 for (const folder of folders)
   if (!existsSync(folder) || !statSync(folder).isDirectory()) fail(`${folder} is not a folder`);
 const charts = folders.flatMap(chartsBelow);

@@ -1,4 +1,5 @@
 // Hands out the runs of a drill and joins their results. It imports no cluster, so the page can run it.
+import { MINOR_VERSIONS } from '../api/releases.ts';
 import { withAccepted } from './accept.ts';
 import { unjudged, type DrillJob, type DrillJobResult, type RunVerdict } from './job-data.ts';
 import {
@@ -94,7 +95,9 @@ export async function runDrill(
   return result();
 }
 
-function validateOptions({ only, seed = 1 }: DrillInput): string | undefined {
+function validateOptions({ only, seed = 1, kubernetesVersion }: DrillInput): string | undefined {
+  if (kubernetesVersion !== undefined && !MINOR_VERSIONS.includes(kubernetesVersion))
+    return `The Kubernetes version must be ${MINOR_VERSIONS.join(' or ')}, not ${kubernetesVersion}.`;
   const unknown = only?.find((name) => !FAILURE_NAMES.includes(name));
   const known = `Valid names: ${FAILURE_NAMES.join(', ')}.`;
   if (unknown !== undefined) return `Unknown failure "${unknown}". ${known}`;

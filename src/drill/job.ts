@@ -98,10 +98,10 @@ async function runApplication({ input, failure, target }: DrillJob, application:
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-function settingText({ settings: { zones, workers } }: Application, rate: number): string {
+function settingText({ version, settings: { zones, workers } }: Application, rate: number): string {
   const cluster = `${counted(zones, 'zone')}, ${counted(workers, 'worker')}`.replace(
     /\d+/g,
     (count) => NUMBERS[Number(count)] ?? count,
   );
-  return `${cluster.charAt(0).toUpperCase()}${cluster.slice(1)}, ${rate} requests per second.`;
+  return `Kubernetes v${version}, ${cluster}, ${rate} requests per second.`;
 }

@@ -1,4 +1,5 @@
 // The input and the result of a drill. Both are plain data, so that they can pass between threads.
+import { IMPLIED_VERSION, type MinorVersion } from '../api/releases.ts';
 import type { Recording } from '../sim/session.ts';
 import type { DrillFinding, WorkloadName } from './causes/finding.ts';
 
@@ -25,6 +26,8 @@ export interface DrillInput {
   readonly paths?: readonly string[];
   readonly only?: readonly FailureName[];
   readonly seed?: number;
+  /** Default: `IMPLIED_VERSION`. */
+  readonly kubernetesVersion?: MinorVersion;
   readonly helm?: HelmOptions;
 }
 
@@ -42,7 +45,7 @@ export interface HelmOptions {
 export interface DrillResult {
   /** The application's name. */
   readonly name: string;
-  /** "Three zones, six workers, 4 requests per second." */
+  /** "Kubernetes v1.35, three zones, six workers, 4 requests per second." */
   readonly setting: string;
   /** The reason why no failure has a verdict. */
   readonly obstacle?: { readonly reason: string; readonly location?: SourceLocation; readonly recording?: Recording };

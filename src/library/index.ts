@@ -1,4 +1,5 @@
 // The package's library: `import { createCluster } from 'kubarium'`.
+import { IMPLIED_VERSION, parseMinorVersion } from '../api/releases.ts';
 import { programs } from '../cluster/programs.ts';
 import type { DrillInput } from '../drill/result.ts';
 import { parseRecording } from '../recording/recording.ts';
@@ -40,12 +41,12 @@ export async function replay(text: string): Promise<ReplayResult> {
 /** Tries each failure on an application, in several threads. Rejects a path that cannot be read. */
 export async function drill(input: string | readonly string[] | DrillOptions): Promise<DrillReport> {
   const options: DrillOptions = typeof input === 'string' || 'length' in input ? { paths: [input].flat() } : input;
-  const { paths = [], files = {}, signal, strict, jobs, fix, ...rest } = options;
+  const { paths = [], files = {}, signal, strict, jobs, fix, kubernetesVersion: version, ...rest } = options;
   const { values, set, setString, setJson, release, namespace, ...choices } = rest;
   const unknown = Object.keys(choices).find((key) => key !== 'only' && key !== 'seed');
   if (unknown !== undefined)
     throw new Error(
-      `unknown option ${unknown}: drill takes paths, files, only, seed, strict, jobs, fix and signal, and for a chart values, set, setString, setJson, release and namespace`,
+      `unknown option ${unknown}: drill takes paths, files, only, seed, kubernetesVersion, strict, jobs, fix and signal, and for a chart values, set, setString, setJson, release and namespace`,
     );
   const lists = { values, set, setString, setJson };
   for (const [name, list = []] of Object.entries(lists))
@@ -53,9 +54,14 @@ export async function drill(input: string | readonly string[] | DrillOptions): P
       throw new Error(`${name} must be a list of strings`);
   if (jobs !== undefined && (!Number.isInteger(jobs) || jobs < 1))
     throw new Error(`jobs must be a whole number of at least 1: got ${jobs}`);
+  const kubernetesVersion = parseMinorVersion(version ?? IMPLIED_VERSION, 'kubernetesVersion');
   const { drillInThreads } = await import('./drill/threads.ts');
   const run = (drillInput: DrillInput) => drillInThreads(drillInput, { jobs, cancel: signal });
-  const manifests = { ...(await readInput(paths, files, { ...lists, release, namespace })), ...choices };
+  const manifests = {
+    ...(await readInput(paths, files, { ...lists, release, namespace })),
+    ...choices,
+    kubernetesVersion,
+  };
   const before = await run(manifests);
   if (fix !== true) return drillReportOf(before, choices.only, strict);
   const { fixDrill } = await import('../drill/fix/fix.ts');

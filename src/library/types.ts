@@ -88,6 +88,8 @@ export interface DrillOptions {
   readonly only?: readonly DrilledFailure['name'][];
   /** The same manifests and the same seed give the same result. Default: 1. */
   readonly seed?: number;
+  /** Default: '1.35'. */
+  readonly kubernetesVersion?: ClusterOptions['version'];
   /** Warnings fail the drill. Default: false. */
   readonly strict?: boolean;
   /** The most threads to use, memory permitting. Default: one per core, up to 4. */

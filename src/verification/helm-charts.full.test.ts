@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { LATEST_VERSION } from '../api/releases.ts';
 import { OWN_REPOSITORY } from '../cli/helm/repository/fetch.ts';
 import { scaffold } from '../cli/helm/scaffold.ts';
 import { HOME } from '../cli/terminal/home.ts';
@@ -14,7 +15,7 @@ import { REPOSITORY_FILES } from '../infrastructure/internet/chart-repository.ts
 import { textToBytes } from '../lib/byte-text.ts';
 
 const helmPath = [process.env['HELM'] ?? '', join(import.meta.dirname, '../../.cache/clients/helm')].find(existsSync);
-const cluster = new Cluster({ seed: 1, topology: { controlPlanes: 1, workers: 1 } });
+const cluster = new Cluster({ seed: 1, topology: { version: LATEST_VERSION, controlPlanes: 1, workers: 1 } });
 beforeAll(() => cluster.boot(), 60_000);
 
 const CHART = 'apiVersion: v2\nname: x\nversion: 1.0.0\n';
@@ -85,6 +86,7 @@ describe.skipIf(helmPath === undefined || process.platform === 'win32')('prints 
   it.each([
     'helm lint shop --strict --set ingress.enabled=true,httpRoute.enabled=true,autoscaling.enabled=true',
     'helm lint bad/* missing --with-subcharts',
+    'helm version; helm template shop; helm template shop -s templates/service.yaml -s "templates/tests/*"',
     'helm lint shop remote --quiet --strict',
     `helm repo add k ${OWN_REPOSITORY}; helm repo list -o json`,
     'helm search repo -l; helm search repo NGINX --version "<1.1" -o yaml',

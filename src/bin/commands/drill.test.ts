@@ -198,3 +198,8 @@ it("reads a chart with its sibling dependency, and applies values in Helm's orde
   expect(output).toMatch(/Chart:.*a\.yaml, b\.yaml and 2 --set overrides.*common/s);
   expect(await command([SHOP, '-f', 'absent.yaml'])).toMatchObject({ code: 2 });
 });
+
+it('passes the Kubernetes version on, and rejects an unknown one', async () => {
+  expect((await command([SHOP, '--kubernetes-version', 'v1.36'])).input).toMatchObject({ kubernetesVersion: '1.36' });
+  await expect(command([SHOP, '--kubernetes-version=1.37'])).rejects.toThrow('must be 1.35 or 1.36');
+});

@@ -1,4 +1,5 @@
 import { buffer } from 'node:stream/consumers';
+import { parseMinorVersion, type MinorVersion } from '../../api/releases.ts';
 import { DrillInputError } from '../../drill/application/application.ts';
 import { fixDrill } from '../../drill/fix/fix.ts';
 import type { FixOutcome } from '../../drill/report/sections.ts';
@@ -38,7 +39,7 @@ const MAX_COLUMNS = 100;
 
 const HELM_FLAGS = ['values', 'set', 'set-string', 'set-json', 'release', 'namespace'];
 const SYNTAX = {
-  flags: ['only', 'seed', 'jobs', 'junit', 'sarif', 'report', 'save', ...HELM_FLAGS],
+  flags: ['only', 'seed', 'kubernetes-version', 'jobs', 'junit', 'sarif', 'report', 'save', ...HELM_FLAGS],
   shorts: { values: 'f', namespace: 'n' },
   switches: ['json', 'verbose', 'strict', 'fix', 'write'],
   operands: ['PATH'],
@@ -87,8 +88,17 @@ function parseOptions(words: readonly string[]) {
     readsStdin,
     only,
     seed: Number(seed),
+    kubernetesVersion: parseVersion(flags.get('kubernetes-version')),
     jobs: jobs === undefined ? undefined : Number(jobs),
   };
+}
+
+function parseVersion(word: string | undefined): MinorVersion | undefined {
+  try {
+    return word === undefined ? undefined : parseMinorVersion(word, '--kubernetes-version');
+  } catch (error) {
+    throw error instanceof Error ? new UsageError(error.message) : error;
+  }
 }
 
 function parseFailure(word: string): FailureName {
@@ -98,7 +108,7 @@ function parseFailure(word: string): FailureName {
 }
 
 async function run(
-  { flags, paths, readsStdin, only, seed, jobs, helm }: Options,
+  { flags, paths, readsStdin, only, seed, kubernetesVersion, jobs, helm }: Options,
   drill: Driller,
   findFix: typeof fixDrill,
 ): Promise<Outcome> {
@@ -107,7 +117,7 @@ async function run(
     readsStdin ? { 'stdin.yaml': decodeText(await buffer(process.stdin)) } : {},
     helm,
   );
-  const input = { ...manifests, only, seed };
+  const input = { ...manifests, only, seed, ...(kubernetesVersion && { kubernetesVersion }) };
   showProgress('Starting the application…');
   const before = await drill(input, { jobs, onProgress: showRuns });
   if (!flags.has('fix')) return { result: before };

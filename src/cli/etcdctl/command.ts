@@ -1,3 +1,4 @@
+import { packageRelease } from '../../api/releases.ts';
 import { SECOND, type Address } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { HttpClient } from '../../sim/net/http.ts';
@@ -40,6 +41,7 @@ function run(
 ): Promise<number> {
   const { env, fs } = task;
   return etcdctl(task.argv.slice(1), {
+    version: /^v?(\d+\.\d+\.\d+)/.exec(task.context.version ?? '')?.[1] ?? packageRelease(env.disk, 'kubeadm').etcd,
     endpoints,
     connect(endpoint, tls) {
       const client = createHttpClient(env, endpoint, { protocol: 'etcd', connectTimeout: 5 * SECOND, ...tls });

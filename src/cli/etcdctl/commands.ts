@@ -121,5 +121,5 @@ export const commands: readonly EtcdctlCommand[] = [
 ];
 
 async function version({ io }: EtcdctlCall): Promise<void> {
-  io.stdout('etcdctl version: 3.6.6\nAPI version: 3.6\n');
+  io.stdout(`etcdctl version: ${io.version}\nAPI version: 3.6\n`);
 }

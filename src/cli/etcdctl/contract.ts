@@ -4,6 +4,7 @@ import type { HttpClient } from '../../sim/net/http.ts';
 
 /** The interface of etcdctl to its surroundings. */
 export interface EtcdctlIo {
+  readonly version: string;
   /** Default client URLs of `--endpoints`. */
   readonly endpoints: readonly Address[];
   connect(endpoint: Address, tls: ClientTls): HttpClient;

@@ -117,7 +117,7 @@ function usage(words: readonly string[], io: EtcdctlIo): number {
   const width = Math.max(...commands.map(({ name }) => name.length));
   const lines = commands.map(({ name, about }) => `\t${name.padEnd(width)}\t${about}`);
   io.stdout(
-    `NAME:\n\tetcdctl - A simple command line client for etcd3.\n\nUSAGE:\n\tetcdctl [flags]\n\nVERSION:\n\t3.6.6\n\nCOMMANDS:\n${lines.join('\n')}\n`,
+    `NAME:\n\tetcdctl - A simple command line client for etcd3.\n\nUSAGE:\n\tetcdctl [flags]\n\nVERSION:\n\t${io.version}\n\nCOMMANDS:\n${lines.join('\n')}\n`,
   );
   return 0;
 }

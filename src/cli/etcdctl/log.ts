@@ -1,9 +1,5 @@
-import { ClusterDefaults } from '../../api/ports.ts';
 import { formatMicroTime } from '../../lib/time.ts';
 import type { EtcdctlIo } from './contract.ts';
-
-/** The client's version in the names of its source files. */
-export const CLIENT = `v3@v${ClusterDefaults.etcdVersion}`;
 
 /** etcdctl logs to the standard error, as etcd does. */
 export function log(io: EtcdctlIo, level: 'info' | 'warn', fields: Readonly<Record<string, string | number>>): void {

@@ -11,7 +11,7 @@ import { formatDuration } from '../../lib/duration.ts';
 import { humanBytes } from '../../lib/human-bytes.ts';
 import type { EtcdctlCall } from './contract.ts';
 import { everyEndpoint } from './endpoint.ts';
-import { CLIENT, log } from './log.ts';
+import { log } from './log.ts';
 import { format, printJson } from './output.ts';
 import { call, callEach, EtcdctlError } from './rpc.ts';
 
@@ -73,7 +73,7 @@ export async function snapshotSave(request: EtcdctlCall): Promise<void> {
   const note = (line: number, msg: string, fields: Readonly<Record<string, string>> = {}): void =>
     log(io, 'info', { caller: `snapshot/v3_snapshot.go:${line}`, msg, ...fields });
   const noteOfClient = (line: number, msg: string): void =>
-    log(io, 'info', { logger: 'client', caller: `${CLIENT}/maintenance.go:${line}`, msg });
+    log(io, 'info', { logger: 'client', caller: `v3@v${io.version}/maintenance.go:${line}`, msg });
   note(83, 'created temporary db file', { path: `${path}.part` });
   const { blob, version } = await call<SnapshotResponse>(request, EtcdPaths.snapshot, {});
   noteOfClient(236, 'opened snapshot stream; downloading');

@@ -4,7 +4,7 @@ import { SECOND, type Address, type Micros } from '../../sim/env.ts';
 import { grpcHandshakeError } from '../../sim/net/http-client.ts';
 import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
 import type { EtcdctlCall } from './contract.ts';
-import { CLIENT, log } from './log.ts';
+import { log } from './log.ts';
 
 export class EtcdctlError extends Error {
   readonly exitCode: number;
@@ -84,7 +84,7 @@ async function untilDeadline(
   await io.sleep(Math.max(0, started + COMMAND_TIMEOUT - io.uptime()));
   log(io, 'warn', {
     logger: 'etcd-client',
-    caller: `${CLIENT}/retry_interceptor.go:65`,
+    caller: `v3@v${io.version}/retry_interceptor.go:65`,
     msg: 'retrying of unary invoker failed',
     target: `etcd-endpoints://0xc0004a6000/${endpoint.replace(/^https?:\/\//, '')}`,
     method,

@@ -63,7 +63,8 @@ export async function readValues(context: Context): Promise<Values> {
 }
 
 /** Templates take their randomness and their clock from the run. */
-export const renderInputs = ({ task: { env } }: Context): Pick<RenderOptions, 'seed' | 'now'> => ({
+export const renderInputs = ({ task: { env }, client }: Context): Pick<RenderOptions, 'client' | 'seed' | 'now'> => ({
+  client,
   seed: env.choices.stream('helm').hex(32),
   now: Math.floor(env.now() / MILLISECOND),
 });

@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { Task } from '../../unix/task.ts';
 import type { Context as KubectlContext } from '../kubectl/command.ts';
 import type { FlagSpec, ParsedFlags } from '../kubectl/flags.ts';
@@ -23,6 +24,8 @@ export interface Command {
 
 export interface Context {
   readonly task: Task;
+  /** The Kubernetes release that this Helm was built for. */
+  readonly client: KubernetesRelease;
   readonly flags: ParsedFlags;
   readonly args: readonly string[];
   /** The laptop's disk. */

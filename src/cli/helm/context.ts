@@ -7,7 +7,7 @@ import { createContext as createKubectlContext } from '../kubectl/kubectl.ts';
 import { str } from '../kubectl/object.ts';
 import { Server } from '../kubectl/server.ts';
 import { goQuote } from '../text/go-quote.ts';
-import { HELM_VERSION } from './chart/capabilities.ts';
+import { helmVersion } from './chart/capabilities.ts';
 import type { Context } from './command.ts';
 import { HelmError } from './errors.ts';
 import type { Downloads } from './repository/downloads.ts';
@@ -38,6 +38,7 @@ export function createContext(task: Task, io: KubectlIo, flags: ParsedFlags, dow
   let namespace = flags.string('namespace');
   return {
     task,
+    client: io.release,
     flags,
     args: flags.args,
     reader: io.files,
@@ -66,6 +67,6 @@ function connect(io: KubectlIo, flags: ParsedFlags): KubectlContext {
     flags.list(name).map((value) => `--${kubectlName}=${value}`),
   );
   const kube = createKubectlContext(io, 'helm', parseArgs(KUBECTL_FLAGS, argv), {});
-  const headers = { ...kube.server.headers, 'user-agent': `Helm/${HELM_VERSION.Version.slice(1)}` };
+  const headers = { ...kube.server.headers, 'user-agent': `Helm/${helmVersion(io.release).Version.slice(1)}` };
   return { ...kube, server: new Server(kube.io, headers, kube.server.log) };
 }

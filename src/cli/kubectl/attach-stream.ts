@@ -1,11 +1,13 @@
+import { hasFeature } from '../../api/features.ts';
 import type { Micros } from '../../sim/env.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Context } from './command.ts';
 import { pathTo } from './discovery.ts';
 import type { ApiResource } from './discovery.ts';
 import { asError, CliError } from './errors.ts';
-import { list, num, str } from './object.ts';
-import { withQuery } from './server.ts';
+import type { FlagSpec } from './flags.ts';
+import { list, nameOf, num, str } from './object.ts';
+import { withQuery, type Obj } from './server.ts';
 import { timedOut, waitFor } from './wait-for.ts';
 
 export interface StreamOptions {
@@ -93,12 +95,16 @@ export function execPath(
   return `${base}${base.includes('?') ? '&' : '?'}${parts.join('&')}`;
 }
 
-export async function attachTo(
-  context: Context,
-  resource: ApiResource,
-  name: string,
-  container: string,
-): Promise<number> {
+export const DETACH_KEYS_FLAG: FlagSpec = {
+  name: 'detach-keys',
+  feature: 'KubectlDetachKeys',
+  type: 'string',
+  fallback: 'ctrl-p,ctrl-q',
+  ignored: true,
+  usage: 'The keys that detach from the container. Kubarium does not simulate them.',
+};
+
+export async function attachTo(context: Context, resource: ApiResource, pod: Obj, container: string): Promise<number> {
   const options = { stdin: context.flags.bool('stdin'), tty: context.flags.bool('tty') };
   if (!context.flags.bool('quiet')) {
     context.err(
@@ -106,13 +112,24 @@ export async function attachTo(
     );
     context.err("If you don't see a command prompt, try pressing enter.\n");
   }
-  const path = withQuery(pathTo(resource, context.namespace, name, 'attach'), {
+  const path = withQuery(pathTo(resource, context.namespace, nameOf(pod), 'attach'), {
     container,
     ...(options.stdin ? { stdin: 'true' } : {}),
     stdout: 'true',
     ...(options.tty ? { tty: 'true' } : { stderr: 'true' }),
   });
-  return joinStream(context, path, options);
+  const code = await joinStream(context, path, options);
+  const isSession = options.stdin && options.tty && context.io.stdin.isTerminal;
+  if (isSession && !context.flags.bool('quiet') && hasFeature(context.io.release, 'KubectlAttachSession'))
+    context.out(resumeHint(context, pod, container));
+  return code;
+}
+
+function resumeHint({ namespace }: Context, pod: Obj, container: string): string {
+  const command = `kubectl attach ${nameOf(pod)} -c ${container} -n ${namespace} -i -t`;
+  return list(pod, 'spec', 'ephemeralContainers').some((ephemeral) => str(ephemeral, 'name') === container)
+    ? `Session ended, the ephemeral container will not be restarted but may be reattached using '${command}' if it is still running\n`
+    : `Session ended, resume using '${command}' command\n`;
 }
 
 /** Waits until a pod runs or has ended. */

@@ -1,3 +1,5 @@
+import { hasFeature, type Feature } from '../../api/features.ts';
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { FlagSpec, ParsedFlags } from './flags.ts';
 import type { KubectlIo } from './io.ts';
 import type { Server } from './server.ts';
@@ -5,6 +7,8 @@ import type { Server } from './server.ts';
 /** A verb of kubectl: one object literal in commands/<verb>.ts, listed in commands/index.ts. */
 export interface Command {
   readonly name: string;
+  /** The command exists only with this feature, and then replaces an earlier command of the same name. */
+  readonly feature?: Feature;
   readonly aliases?: readonly string[];
   readonly group?: CommandGroup;
   readonly short: string;
@@ -47,4 +51,10 @@ export interface Context {
   readonly allNamespaces: boolean;
   out(text: string): void;
   err(text: string): void;
+}
+
+/** The commands or flags that a release has. */
+export function availableIn<T extends Command | FlagSpec>(release: KubernetesRelease, all: readonly T[] = []): T[] {
+  const available = all.filter(({ feature }) => feature === undefined || hasFeature(release, feature));
+  return [...new Map(available.map((entry) => [entry.name, entry])).values()];
 }

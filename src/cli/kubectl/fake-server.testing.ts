@@ -1,3 +1,4 @@
+import { IMPLIED_VERSION, RELEASES } from '../../api/releases.ts';
 import { applyMergePatch } from '../../api/patch/merge-patch.ts';
 import { applyStrategicPatch } from '../../api/patch/strategic.ts';
 import { alreadyExists, ApiError, notFound, tooManyRequests } from '../../api/status.ts';
@@ -233,6 +234,7 @@ export class FakeTerminal {
     const cancels: (() => void)[] = [];
     const start = this.time;
     const io: KubectlIo = {
+      release: RELEASES[IMPLIED_VERSION],
       connect: () => io,
       client: {
         raw: (request) => Promise.resolve(this.server.handle({ headers: {}, body: '', ...request })),

@@ -1,3 +1,4 @@
+import type { Feature } from '../../api/features.ts';
 import { parseInt64, type Int64 } from '../../lib/json-int64.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { compareStrings } from '../../lib/order.ts';
@@ -7,6 +8,8 @@ import { CliError } from './errors.ts';
 /** A flag as cobra and pflag define it. */
 export interface FlagSpec {
   readonly name: string;
+  /** The flag exists only with this feature, and then replaces an earlier flag of the same name. */
+  readonly feature?: Feature;
   readonly short?: string;
   readonly type: FlagType;
   readonly fallback?: string;

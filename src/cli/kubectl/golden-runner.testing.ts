@@ -1,3 +1,4 @@
+import { IMPLIED_VERSION, RELEASES } from '../../api/releases.ts';
 import { tlsIn } from '../../client/kube-config.ts';
 import { createRestClient } from '../../client/rest-client.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
@@ -47,6 +48,7 @@ export const goldenRunner: Program = (env) => {
     let stderr = '';
     env.spawn(async () => {
       const io: KubectlIo = {
+        release: RELEASES[IMPLIED_VERSION],
         // Each server has its own cache.
         connect: (server) => ({
           ...io,

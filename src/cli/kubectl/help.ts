@@ -29,6 +29,7 @@ const ORDER = [
     'api-versions',
     'api-resources',
     'options',
+    'kuberc',
   ],
 ];
 

@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../api/releases.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { Client } from '../../client/client.ts';
 import type { Address, Cancel, ClientTls, Deferred, ListenHandlers, Micros } from '../../sim/env.ts';
@@ -5,6 +6,8 @@ import type { Handle, HttpServer, HttpServerOptions } from '../../sim/net/http.t
 
 /** The interface of kubectl to its surroundings, so that it runs in the page's terminal and in tests. */
 export interface KubectlIo {
+  /** The client's own version, which may differ from the server's. */
+  readonly release: KubernetesRelease;
   readonly client: Pick<Client, 'raw' | 'rawStream'>;
   /** `https://10.0.0.10:6443`, for messages. */
   readonly server: string;

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { IMPLIED_VERSION, RELEASES } from '../../api/releases.ts';
+import { availableIn } from './command.ts';
 import { FakeTerminal } from './fake-server.testing.ts';
 import { COMMANDS } from './commands/index.ts';
 
@@ -227,7 +229,7 @@ describe('kubectl', () => {
   it('lists its verbs in order and gives help for each', async () => {
     expect(COMMANDS.map((each) => each.name)).toEqual(COMMANDS.map((each) => each.name).sort());
     const terminal = new FakeTerminal();
-    for (const { name } of COMMANDS) {
+    for (const { name } of availableIn(RELEASES[IMPLIED_VERSION], COMMANDS)) {
       const help = await terminal.run([name, '--help']);
       expect(help.exit).toBe(0);
       // As upstream's, the help of `alpha` has no usage.

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../api/features.ts';
 import { base64ToText } from '../../lib/base64.ts';
 import { isKeyPair } from '../../lib/x509/key-pair.ts';
 import { parseDuration } from '../../lib/duration.ts';
@@ -5,7 +6,7 @@ import { SECOND } from '../../lib/time.ts';
 import type { ClientTls, Credentials } from '../../sim/env.ts';
 import { COMMANDS } from './commands/index.ts';
 import { goQuote } from '../text/go-quote.ts';
-import type { Command, Context } from './command.ts';
+import { availableIn, type Command, type Context } from './command.ts';
 import { GLOBAL_FLAGS } from './common-flags.ts';
 import { asError, CliError, describeFailure, ExitError, PlainError, StatusError, usageError } from './errors.ts';
 import { flagError, FlagError, HelpRequested, isTrue, parseArgs } from './flags.ts';
@@ -28,13 +29,13 @@ export async function kubectl(argv: readonly string[], terminal: KubectlIo): Pro
   let command: Command | undefined;
   try {
     const preferences = preferencesFor(io, argv);
-    let found = findCommand(argv);
-    if (found.command === undefined) found = findCommand(withoutAlias(argv, preferences));
+    let found = findCommand(argv, io);
+    if (found.command === undefined) found = findCommand(withoutAlias(argv, preferences), io);
     const { path, rest } = found;
     command = found.command;
     if (command === undefined) return showRoot(argv, rest, io);
     for (const each of preferences.defaults)
-      if (findCommand(each.command.split(' ')).command === undefined)
+      if (findCommand(each.command.split(' '), io).command === undefined)
         io.stderr(`Warning: command ${goQuote(each.command)} not found to set kuberc override\n`);
     return await runCommand(command, path, rest, io, (flags) => preferredFlags(preferences, { argv, path }, flags));
   } catch (error) {
@@ -61,7 +62,7 @@ const VALUE_FLAGS: ReadonlySet<string> = new Set(
 );
 
 /** Finds the command of a command line. Flags may stand between the words. Models cobra's Find. */
-function findCommand(argv: readonly string[]): Found {
+function findCommand(argv: readonly string[], { release }: KubectlIo): Found {
   let commands: readonly Command[] = COMMANDS;
   let command: Command | undefined;
   let path = 'kubectl';
@@ -77,12 +78,14 @@ function findCommand(argv: readonly string[]): Found {
       if (takesValue(word, command) && !word.includes('=') && argv[i + 1] !== undefined) rest.push(argv[++i] ?? '');
       continue;
     }
-    const next = commands.find((each) => each.name === word || each.aliases?.includes(word) === true);
+    const next = availableIn(release, commands).find(
+      (each) => each.name === word || each.aliases?.includes(word) === true,
+    );
     if (next === undefined) {
       rest.push(...argv.slice(i));
       break;
     }
-    command = next;
+    command = { ...next, flags: availableIn(release, next.flags) };
     path += ` ${next.name}`;
     commands = next.subcommands ?? [];
   }
@@ -95,10 +98,27 @@ function takesValue(word: string, command: Command | undefined): boolean {
   return spec !== undefined && spec.type !== 'bool' && spec.bare === undefined;
 }
 
+const SUGGEST_FOR: Readonly<Record<string, readonly string[]>> = {
+  delete: ['rm', 'remove'],
+  describe: ['inspect'],
+  get: ['list', 'ls'],
+  top: ['stats'],
+};
+
+function suggestCommands(word: string, { release }: KubectlIo): string[] {
+  const names = availableIn(release, COMMANDS).flatMap(({ name, run, subcommands }) =>
+    run || subcommands ? name : [],
+  );
+  const synonyms = hasFeature(release, 'KubectlCommandSuggestions')
+    ? names.filter((name) => SUGGEST_FOR[name]?.includes(word.toLowerCase()))
+    : [];
+  return [...similarNames(word, names), ...synonyms].sort(inOrder);
+}
+
 function showRoot(argv: readonly string[], rest: readonly string[], io: KubectlIo): number {
   const word = rest.find((each) => !each.startsWith('-'));
   if (word === 'help' || argv.length === 0 || word === undefined) return showHelp(rest, io);
-  const similar = similarNames(word, COMMANDS.map((each) => each.name).sort(inOrder));
+  const similar = suggestCommands(word, io);
   const hint = similar.length === 0 ? '' : `\n\nDid you mean this?\n${similar.map((name) => `\t${name}\n`).join('')}`;
   io.stderr(`error: unknown command ${JSON.stringify(word)} for "kubectl"${hint === '' ? '\n' : hint}`);
   return 1;
@@ -106,8 +126,8 @@ function showRoot(argv: readonly string[], rest: readonly string[], io: KubectlI
 
 function showHelp(words: readonly string[], io: KubectlIo): number {
   const topics = words.filter((word) => !word.startsWith('-') && word !== 'help');
-  const { command, path } = findCommand(topics);
-  io.stdout(command === undefined ? rootHelp(COMMANDS) : commandHelp(command, path));
+  const { command, path } = findCommand(topics, io);
+  io.stdout(command === undefined ? rootHelp(availableIn(io.release, COMMANDS)) : commandHelp(command, path));
   return 0;
 }
 
@@ -158,6 +178,10 @@ function mergedFlags(command: Command): readonly FlagSpec[] {
 
 /** Runs a command that only groups others. */
 function runWithoutAction(command: Command, path: string, flags: ParsedFlags, io: KubectlIo): number {
+  if (command.help !== undefined) {
+    io.stdout(command.help);
+    return 0;
+  }
   const [word] = flags.args;
   if (word === undefined) {
     io.stdout(commandHelp(command, path));

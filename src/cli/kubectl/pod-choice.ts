@@ -1,3 +1,4 @@
+import { hasFeature } from '../../api/features.ts';
 import { requireBuiltIn } from './built-in.ts';
 import type { Context } from './command.ts';
 import { pathTo } from './discovery.ts';
@@ -87,11 +88,29 @@ export function defaultContainer(context: Context, pod: Obj, quiet = false): str
   const wanted = annotationsOf(pod)[DEFAULT_CONTAINER];
   const own = list(pod, 'spec', 'containers').map((each) => str(each, 'name'));
   if (wanted !== undefined && own.includes(wanted)) return wanted;
-  const all = [
-    ...own,
-    ...list(pod, 'spec', 'initContainers').map((each) => `${str(each, 'name')} (init)`),
-    ...list(pod, 'spec', 'ephemeralContainers').map((each) => `${str(each, 'name')} (ephem)`),
-  ];
+  const all = containerChoices(pod);
   if (all.length > 1 && !quiet) context.err(`Defaulted container ${goQuote(own[0] ?? '')} out of: ${all.join(', ')}\n`);
   return own[0] ?? '';
+}
+
+function containerChoices(pod: Obj): string[] {
+  const names = (field: string, suffix = ''): string[] =>
+    list(pod, 'spec', field).map((container) => str(container, 'name') + suffix);
+  return [...names('containers'), ...names('ephemeralContainers', ' (ephem)'), ...names('initContainers', ' (init)')];
+}
+
+/** Rejects a name that the Pod lacks, and lists its containers. Older clients leave this to each command or to the server. */
+export function checkContainer(context: Context, pod: Obj, name: string): void {
+  if (!hasFeature(context.io.release, 'KubectlContainerChoices') || name === '' || containerNames(pod).includes(name))
+    return;
+  throw new CliError(
+    `container ${name} is not valid for pod ${nameOf(pod)} out of: ${containerChoices(pod).join(', ')}`,
+  );
+}
+
+/** The container of exec, attach and cp. */
+export function chooseContainer(context: Context, pod: Obj): string {
+  const wanted = context.flags.string('container');
+  checkContainer(context, pod, wanted || (annotationsOf(pod)[DEFAULT_CONTAINER] ?? ''));
+  return wanted || defaultContainer(context, pod, context.flags.bool('quiet'));
 }

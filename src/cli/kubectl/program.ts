@@ -1,3 +1,4 @@
+import { findKubernetesRelease, packageRelease } from '../../api/releases.ts';
 import type { RestClient } from '../../client/contract.ts';
 import type { ClientTls } from '../../sim/env.ts';
 import { MILLISECOND } from '../../lib/time.ts';
@@ -90,6 +91,8 @@ function kubectlIo(
   const { server: own, cache, connect, configPath, download, edit } = installation;
   const { env, fs } = task;
   const io: KubectlIo = {
+    // An image whose tag names no simulated version, such as `latest`, gets the version of its machine.
+    release: findKubernetesRelease(task.context.version ?? '') ?? packageRelease(env.disk, 'kubectl'),
     client: clients[0],
     server: `https://${own}`,
     stdout: writer((text) => task.print(text)),

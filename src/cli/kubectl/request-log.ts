@@ -1,3 +1,4 @@
+import { KUBECTL_BUILDS } from './builds.ts';
 import { headerName, statusText } from '../../lib/http-text.ts';
 import type { HttpResponse, RequestInit } from '../../sim/net/http.ts';
 import type { StatusError } from './errors.ts';
@@ -25,7 +26,8 @@ export class RequestLog {
 
   /** Logs the loaded kubeconfig file. */
   loaded(path: string): void {
-    if (this.#level >= URLS) logLine(this.#io, 'I', 'loader.go:405', `Config loaded from file:  ${path}`);
+    const { callers } = KUBECTL_BUILDS[this.#io.release.version];
+    if (this.#level >= URLS) logLine(this.#io, 'I', callers.loader, `Config loaded from file:  ${path}`);
   }
 
   /** Logs a request. Call the returned function with the response. */

@@ -1,4 +1,5 @@
 // `minikube start` and `kind create cluster`. The page has started the cluster already, so their options can't apply.
+import { MINOR_VERSIONS, packageRelease } from '../../api/releases.ts';
 import { refuse, warnOfMissing } from '../../unix/commands/refuse.ts';
 import type { Task } from '../../unix/task.ts';
 import { LAPTOP_CONFIG } from './home.ts';
@@ -20,10 +21,7 @@ const WAYS_OUT: readonly (readonly [options: string, advice: string])[] = [
     '--cpus --disk-size --memory',
     'All machines have the same size. For more room, add a worker with: cloud machine create',
   ],
-  [
-    '--feature-gates --image --kubernetes-version',
-    'The cluster runs Kubernetes v1.35 with its default feature gates. For others, use a real cluster.',
-  ],
+  ['--feature-gates', 'The cluster has its default feature gates. For others, use a real cluster.'],
 ];
 
 export async function startCluster(task: Task, words: readonly string[]): Promise<number> {
@@ -38,7 +36,13 @@ export async function startCluster(task: Task, words: readonly string[]): Promis
     await warnOfMissing(task, `the option ${option}`);
     const advice = WAYS_OUT.find(([names]) => names.split(' ').includes(option))?.[1];
     if (advice !== undefined) await task.printError(`${advice}\n`);
+    if (option === '--image' || option === '--kubernetes-version') await task.printError(versionAdvice(task));
   }
   await task.print('The cluster already runs, and kubectl uses it.\n');
   return 0;
+}
+
+function versionAdvice({ env }: Task): string {
+  const { gitVersion } = packageRelease(env.disk, 'kubectl');
+  return `The cluster was created with Kubernetes ${gitVersion}. To choose ${MINOR_VERSIONS.join(' or ')}, select New cluster in the menu.\n`;
 }

@@ -1,3 +1,4 @@
+import { packageRelease } from '../../api/releases.ts';
 import { Ports } from '../../api/ports.ts';
 import { createRestClient } from '../../client/rest-client.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
@@ -5,7 +6,7 @@ import type { Program } from '../../sim/env.ts';
 import { FileSystem, resolvePath } from '../../unix/file-system.ts';
 import { machinesFrom } from './commands.ts';
 import { parseInput } from './messages.ts';
-import { samples } from './samples/index.ts';
+import { samplesFor } from './samples/index.ts';
 import { HOME } from './home.ts';
 import type { Laptop } from './laptop.ts';
 import { ShellSession } from './session.ts';
@@ -18,6 +19,7 @@ export const terminal: Program = (env) => {
   const { machines: table } = env.args;
   const server = parseFlags(argvOf(env.args)).get('server') ?? '';
   const machines = machinesFrom(table);
+  const samples = samplesFor(packageRelease(env.disk, 'kubectl').version);
   const files = Object.entries(samples).map(([name, text]) => [`${HOME}/${name}`, text] as const);
   const fs = new FileSystem(env.disk, '', new Map(files), []);
   fs.makeDirectory(`${HOME}/.kube`);

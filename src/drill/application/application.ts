@@ -1,4 +1,5 @@
 // An application as a drill has read it. It is plain data, so that it can pass between threads.
+import type { MinorVersion } from '../../api/releases.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { CustomImage } from '../../oci/custom-image.ts';
 import type {
@@ -13,6 +14,7 @@ import type {
 
 export interface Application {
   readonly name: string;
+  readonly version: MinorVersion;
   readonly files: DrillFiles;
   /** The absolute path of the rendered chart among `files`. */
   readonly chartPath?: string;

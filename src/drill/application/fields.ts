@@ -1,4 +1,4 @@
-// Checks an object's fields against the schema of Kubernetes v1.35.
+// Checks an object's fields against the schema of the drill's Kubernetes version.
 import { decode, DecodeError, type Decoded } from '../../api/decode.ts';
 import { withoutNulls } from '../../cli/kubectl/apply-object.ts';
 import { at, str } from '../../cli/kubectl/object.ts';
@@ -32,7 +32,7 @@ export function decodeFields(
   if (variable !== undefined) throw invalid(variable, '');
   let decoded: Decoded;
   try {
-    decoded = decode(type, withoutNulls(object));
+    decoded = decode(type, withoutNulls(object), notes.release);
   } catch (error) {
     throw error instanceof DecodeError ? invalid(error.path, error.message) : error;
   }
@@ -41,20 +41,20 @@ export function decodeFields(
     if (isStrict)
       throw notes.error(
         source,
-        `unknown field "${field}". Kubernetes v1.35 does not know it, and kubectl and Helm 4 reject unknown fields. ${advice}`,
+        `unknown field "${field}". Kubernetes v${notes.release.version} does not know it, and kubectl and Helm 4 reject unknown fields. ${advice}`,
         fieldPathOf(field),
       );
     if (field.startsWith('status.')) continue;
     notes.warnOfField(
       source,
-      `Kubernetes v1.35 does not know ${field}, so the drill ignores it. Helm 4 rejects unknown fields. ${advice}.`,
+      `Kubernetes v${notes.release.version} does not know ${field}, so the drill ignores it. Helm 4 rejects unknown fields. ${advice}.`,
       fieldPathOf(field),
     );
   }
   for (const field of decoded.dropped ?? [])
     notes.warnOfField(
       source,
-      `Kubernetes v1.35 drops ${field} because its feature gate is off by default, so the drill ignores it. On a version that lacks it, Helm 4 rejects it as an unknown field.`,
+      `Kubernetes v${notes.release.version} drops ${field} because its feature gate is off by default, so the drill ignores it. On a version that lacks it, Helm 4 rejects it as an unknown field.`,
       fieldPathOf(field),
     );
   return decoded.value as JsonObject;

@@ -160,7 +160,11 @@ export async function kustomizedObjects(files: InputFiles, path: string, notes: 
   const text = 'a drill cannot download remote resources. Use the output of "kubectl kustomize" instead.';
   const download = async () => ({ failure: 'refused', text }) as const;
   try {
-    return await buildKustomization({ files, stderr, download, skipGenerator }, resolvePath(path, '..'), false);
+    return await buildKustomization(
+      { files, stderr, download, skipGenerator, release: notes.release },
+      resolvePath(path, '..'),
+      false,
+    );
   } catch (error) {
     const { message, location } = buildProblem(files, path, error);
     throw notes.errorWithUnjudged(message.replace(/\.?$/, '.'), location);

@@ -1,5 +1,6 @@
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from '../../api/releases.ts';
 import { str } from '../../cli/kubectl/object.ts';
-import type { DrillFiles, DrillWarning, SourceLocation, UnjudgedObject } from '../result.ts';
+import type { DrillFiles, DrillInput, DrillWarning, SourceLocation, UnjudgedObject } from '../result.ts';
 import { DrillInputError, errorAt, type SourceObject } from './application.ts';
 import { Assumptions, objectText } from './assumptions.ts';
 import { locate, locationText } from './locations.ts';
@@ -14,9 +15,11 @@ export class InputNotes {
   readonly warnings: DrillWarning[] = [];
   readonly unjudged: UnjudgedObject[] = [];
   readonly files: DrillFiles;
+  readonly release: KubernetesRelease;
   chartPath: string | undefined;
 
-  constructor(files: DrillFiles) {
+  constructor({ files, kubernetesVersion = IMPLIED_VERSION }: DrillInput) {
+    this.release = RELEASES[kubernetesVersion];
     this.files = files;
   }
 

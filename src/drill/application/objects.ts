@@ -1,4 +1,6 @@
 // Chooses the objects of a drill, and makes them fit for a new cluster.
+import type { KubernetesRelease } from '../../api/releases.ts';
+import { servesKind } from '../../api/availability.ts';
 import { GATEWAY_GROUP } from '../../api/gateway-api/types.ts';
 import { apiVersionOf, kindOf, KINDS, parseApiVersion } from '../../api/scheme.ts';
 import { annotationsOf, at, list, nameOf, namespaceOf, record, str, withValue } from '../../cli/kubectl/object.ts';
@@ -32,7 +34,8 @@ const RENAMED = ['policy/v1beta1', 'batch/v1beta1', 'autoscaling/v2beta2'];
 
 const NEEDS_CONTROLLER =
   'It may run Pods through a controller that the drill does not have. Drill the manifests that it produces, or accept it in the drill file.';
-const UNKNOWN_KIND = 'Kubernetes v1.35 does not define this kind. Check its spelling, or accept it in the drill file.';
+const unknownKindText = ({ version }: KubernetesRelease): string =>
+  `Kubernetes v${version} does not define this kind. Check its spelling, or accept it in the drill file.`;
 
 const isExported = (object: JsonObject): boolean => str(object, 'metadata', 'uid') !== '';
 
@@ -96,12 +99,13 @@ function validateObject(
   const name = nameOf(object) || str(object, 'metadata', 'generateName').replace(/-$/, '');
   const { group } = parseApiVersion(written);
   // Groups without a dot are built in, so a wrong one is a mistake and no custom kind.
-  const known =
+  const found =
     kindOf(manifest) ??
     KINDS.findLast(
       (candidate) =>
         candidate.kind.toLowerCase() === kind.toLowerCase() && (candidate.group === group || !group.includes('.')),
     );
+  const known = found && servesKind(notes.release, found) ? found : undefined;
   const isNamespaced = known?.namespaced ?? true;
   const namespace = isNamespaced ? namespaceOf(object) || (origin === 'helm' ? release : fallback) : '';
   const source = {
@@ -122,8 +126,14 @@ function validateObject(
   const isSupported =
     group === GATEWAY_GROUP ? ROUTING_KINDS.includes(kind) : group === 'keda.sh' && kind === 'ScaledObject';
   if (known === undefined && !isSupported) {
-    if (mayRunPods(group, kind)) notes.addUnjudgedObject(source, group.includes('.') ? NEEDS_CONTROLLER : UNKNOWN_KIND);
-    else notes.assumptions.add('skipped', 'Skipped kinds that Kubernetes v1.35 does not define', title);
+    if (mayRunPods(group, kind))
+      notes.addUnjudgedObject(source, group.includes('.') ? NEEDS_CONTROLLER : unknownKindText(notes.release));
+    else
+      notes.assumptions.add(
+        'skipped',
+        `Skipped kinds that Kubernetes v${notes.release.version} does not define`,
+        title,
+      );
     return undefined;
   }
   if (name === '') throw notes.error(source, 'metadata.name is missing', ['metadata']);
@@ -133,12 +143,14 @@ function validateObject(
   if (known.kind !== kind) throw notes.error(source, `the kind must be ${known.kind}`, ['kind']);
   if (written !== apiVersion) {
     if (origin !== 'helm' || !RENAMED.includes(written))
-      throw notes.error(source, `Kubernetes v1.35 serves this kind as ${apiVersion}, not as ${written}`, [
-        'apiVersion',
-      ]);
+      throw notes.error(
+        source,
+        `Kubernetes v${notes.release.version} serves this kind as ${apiVersion}, not as ${written}`,
+        ['apiVersion'],
+      );
     notes.assumptions.add(
       'cluster',
-      `Kubernetes v1.35 no longer serves ${written}, so the drill uses ${apiVersion}`,
+      `Kubernetes v${notes.release.version} no longer serves ${written}, so the drill uses ${apiVersion}`,
       title,
     );
   }
@@ -159,6 +171,9 @@ function reasonToSkip({ kind, namespace, name, object }: SourceObject, names: Re
   if (annotationsOf(object)['helm.sh/hook']?.includes('install') === false)
     return 'Helm tests and hooks that do not run on install';
   if (EXTENSIONS.includes(kind)) return 'API extensions, because the drill does not run operators or webhooks';
+  const parameters = record(object, 'spec', 'paramKind');
+  if (kind === 'MutatingAdmissionPolicy' && 'kind' in parameters && kindOf(parameters) === undefined)
+    return 'mutating policies whose parameters are custom resources';
   const isMade =
     list(object, 'metadata', 'ownerReferences').some(
       (owner) =>

@@ -25,7 +25,7 @@ const FIRST = ['Namespace', 'StorageClass', 'PersistentVolume', 'ClusterRole', '
 
 /** Throws DrillInputError. */
 export async function readApplication(input: DrillInput): Promise<Application> {
-  const notes = new InputNotes(input.files);
+  const notes = new InputNotes(input);
   const { assumptions } = notes;
   const documents = await readDocuments(input, notes);
   const drillFile = readDrillFile(
@@ -74,6 +74,7 @@ export async function readApplication(input: DrillInput): Promise<Application> {
   ];
   return {
     name: applicationName(workloads),
+    version: notes.release.version,
     files: input.files,
     ...(notes.chartPath !== undefined && { chartPath: notes.chartPath }),
     objects: objects.map(({ value: _, ...source }) => source),

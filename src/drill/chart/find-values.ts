@@ -79,7 +79,7 @@ export function chartDraft(input: DrillInput, path: string, files: DrillFiles = 
 }
 
 function objectsOf(release: ChartRelease): Objects {
-  const notes = new InputNotes({});
+  const notes = new InputNotes({ files: {}, kubernetesVersion: release.kubernetesVersion });
   return validateObjects(renderRelease(release, notes), notes);
 }
 

@@ -1,6 +1,7 @@
 // Renders the chart of a drill. It imports Helm's renderer, so load it with `import()`.
-import { ClusterDefaults } from '../../api/ports.ts';
-import { apiVersionOf, KINDS } from '../../api/scheme.ts';
+import { IMPLIED_VERSION, RELEASES, type KubernetesRelease, type MinorVersion } from '../../api/releases.ts';
+import { kindsIn } from '../../api/availability.ts';
+import { apiVersionOf } from '../../api/scheme.ts';
 import type { Chart, FileReader, Values } from '../../cli/helm/chart/chart.ts';
 import { readChart, withDependencies } from '../../cli/helm/chart/load.ts';
 import { renderChart } from '../../cli/helm/chart/render.ts';
@@ -19,7 +20,10 @@ import type { DrillInput } from '../result.ts';
 
 /** 2026-01-01, when every drill's cluster boots. */
 const RENDER_TIME_MS = 1_767_225_600_000;
-const API_VERSIONS = [...new Set(KINDS.flatMap((kind) => [apiVersionOf(kind), `${apiVersionOf(kind)}/${kind.kind}`]))];
+
+const apiVersionsOf = (release: KubernetesRelease): string[] => [
+  ...new Set(kindsIn(release).flatMap((kind) => [apiVersionOf(kind), `${apiVersionOf(kind)}/${kind.kind}`])),
+];
 
 export interface ChartRelease {
   readonly chart: Chart;
@@ -28,6 +32,7 @@ export interface ChartRelease {
   /** The user's values. */
   readonly values: Values;
   readonly seed: string;
+  readonly kubernetesVersion: MinorVersion;
   /** Where missing dependencies were found. */
   readonly notes: readonly string[];
   /** Values that Helm accepts but misreads. */
@@ -55,7 +60,10 @@ function withHelmErrors<T>(action: () => T, likelyCauses: readonly string[] = []
 export const readWholeChart = (reader: FileReader, path: string): Pick<ChartRelease, 'chart' | 'notes'> =>
   withHelmErrors(() => withDependencies(readChart(reader, path), reader));
 
-export function readRelease({ files, helm = {}, seed = 1 }: DrillInput, path: string): ChartRelease {
+export function readRelease(
+  { files, helm = {}, seed = 1, kubernetesVersion = IMPLIED_VERSION }: DrillInput,
+  path: string,
+): ChartRelease {
   const input = new InputFiles(files);
   const { chart, notes } = readWholeChart({ read: (name) => input.raw(name), list: (name) => input.list(name) }, path);
   if (chart.metadata.type === 'library') throw new DrillInputError('A library chart cannot be installed or drilled.');
@@ -74,6 +82,7 @@ export function readRelease({ files, helm = {}, seed = 1 }: DrillInput, path: st
     values: withHelmErrors(() => userValues({ files: values, set, setString, setJson }, read)),
     misread: [...misreadDefaults(chart, inputName), ...values.flatMap((name) => misreadValues(name, read(name)))],
     seed: String(seed),
+    kubernetesVersion,
   };
 }
 
@@ -98,6 +107,7 @@ const templatesOf = ({ path, templates, subcharts }: Chart): (readonly [string, 
 
 export function renderRelease(release: ChartRelease, notes: InputNotes, argument = 0): InputDocument[] {
   const { chart, name, namespace, values, seed } = release;
+  const kubernetes = RELEASES[release.kubernetesVersion];
   const { manifests, hooks, warnings } = withHelmErrors(
     () =>
       renderChart(chart, {
@@ -105,8 +115,9 @@ export function renderRelease(release: ChartRelease, notes: InputNotes, argument
         values,
         seed,
         now: RENDER_TIME_MS,
-        kubeVersion: ClusterDefaults.kubernetesVersion,
-        apiVersions: API_VERSIONS,
+        client: kubernetes,
+        kubeVersion: kubernetes.gitVersion,
+        apiVersions: apiVersionsOf(kubernetes),
       }),
     release.misread,
   );

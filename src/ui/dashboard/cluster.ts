@@ -1,3 +1,4 @@
+import type { MinorVersion } from '../../api/releases.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { RawClient } from '../session/raw-client.ts';
 
@@ -6,6 +7,8 @@ export interface Cluster {
   readonly client: RawClient;
   /** `https://10.0.0.10:6443`, for messages. */
   readonly server: string;
+  /** The version of the dashboard's kubectl. Default: the latest. */
+  readonly version?: MinorVersion;
   now(): Micros;
   /** Opens a text in an editor. Resolves to undefined if the user closes it without saving. */
   edit(path: string, text: string): Promise<string | undefined>;

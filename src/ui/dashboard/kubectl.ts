@@ -1,3 +1,4 @@
+import { LATEST_VERSION, RELEASES } from '../../api/releases.ts';
 import type { CacheEntry, KubectlIo } from '../../cli/kubectl/io.ts';
 import { MILLISECOND } from '../../lib/time.ts';
 import type { Deferred } from '../../sim/env.ts';
@@ -56,6 +57,7 @@ export function ioOf(
     throw new Error('a dashboard cannot listen');
   };
   const io: KubectlIo = {
+    release: RELEASES[cluster.version ?? LATEST_VERSION],
     client,
     server,
     stdout: print,

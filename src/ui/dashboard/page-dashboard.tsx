@@ -23,6 +23,7 @@ function clusterOf(run: Run): Cluster {
   const made: Cluster = {
     client: answeredInPause(createClusterClient(run), () => run.state.getState().session, reportUnexpected),
     server: `https://${Endpoint}`,
+    version: run.options.topology.version,
     now: () => run.options.epoch + run.trace.getState().live.status.now,
     edit: () => Promise.resolve(undefined),
     type: (command) => runInTerminal(run, [command]),

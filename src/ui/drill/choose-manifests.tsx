@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { ownObjects } from '../../drill/own-objects.ts';
-import { samples } from '../../cli/terminal/samples/index.ts';
+import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { objectOf } from '../../observe/store/stored.ts';
 import { timeOf } from '../base/save-file.ts';
 import { FilePicker } from '../files/files-dialog.tsx';
@@ -8,7 +8,7 @@ import { visibleFiles, type Files } from '../session/laptop-files.ts';
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
 import { useSlowTick } from '../session/use-world.ts';
-import { drillManifests, takeManifests } from './drill-actions.ts';
+import { drillManifests, takeManifests, withClusterVersion } from './drill-actions.ts';
 import { takeDrillFiles } from './drill-files.ts';
 import { useDrill } from './drill-store.ts';
 import css from './drill.module.css';
@@ -39,12 +39,14 @@ export function ChooseManifests(): ReactNode {
         <div className={css.buttons}>
           <FilePicker label="Choose files" take={takeDrillFiles} />
           <FilePicker label="Choose a folder" take={takeDrillFiles} folder />
-          <DrillButton onClick={() => takeManifests({ files: { 'manifests.yaml': '' } })}>Paste or type</DrillButton>
+          <DrillButton onClick={() => takeManifests(withClusterVersion({ files: { 'manifests.yaml': '' } }))}>
+            Paste or type
+          </DrillButton>
         </div>
       </section>
       <ul className={css.sources}>
         <Source title="A sample shop" text="Two replicas on different nodes, with a readiness probe. Is that enough?">
-          <DrillButton isMain onClick={() => drillManifests(SAMPLE_SHOP)}>
+          <DrillButton isMain onClick={() => drillManifests(withClusterVersion(SAMPLE_SHOP))}>
             Drill the sample
           </DrillButton>
         </Source>
@@ -69,7 +71,7 @@ function Source(props: { readonly title: string; readonly text: string; readonly
 }
 
 /** The laptop's files as the editor shows them. The user's newest file comes last. */
-function editorFiles({ work }: Run, below = samples): Files {
+function editorFiles({ work, options }: Run, below = samplesFor(options.topology.version)): Files {
   const { files, drafts } = work.state.getState();
   return new Map([...visibleFiles(files, below), ...drafts].filter(([path]) => !/^[./]/.test(path)));
 }
@@ -80,7 +82,11 @@ function PresentApplication(): ReactNode {
   const objects = ownObjects(run.trace.getState().model.world);
   const names = objects.map(objectOf).map(({ kind, metadata }) => `${kind} ${metadata?.name}`);
   const drill = (): void =>
-    drillManifests({ files: withOwnImages({ 'application.yaml': manifestsOfObjects(objects) }, editorFiles(run)) });
+    drillManifests(
+      withClusterVersion({
+        files: withOwnImages({ 'application.yaml': manifestsOfObjects(objects) }, editorFiles(run)),
+      }),
+    );
   return (
     <Source title="Your current application" text={fewNames(names) || 'Your cluster has no application yet.'}>
       <DrillButton disabled={objects.length === 0} onClick={drill}>
@@ -104,7 +110,7 @@ function LaptopFile(): ReactNode {
   const drill = (): void => {
     const isChosen = (path: string): boolean => (chosen.endsWith('/') ? path.startsWith(chosen) : path === chosen);
     const files = Object.fromEntries(chosen === '' ? own : [...laptop].filter(([path]) => isChosen(path)));
-    drillManifests({ files: withOwnImages(files, laptop) }, { isFromLaptop: true });
+    drillManifests(withClusterVersion({ files: withOwnImages(files, laptop) }), { isFromLaptop: true });
   };
   return (
     <Source title="From the editor" text="A file or folder on the laptop, including unsaved changes.">

@@ -1,6 +1,7 @@
 // Runs drills, and changes their manifests.
 import { proxy } from 'comlink';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { LATEST_VERSION, type MinorVersion } from '../../api/releases.ts';
 import {
   patchedInput,
   type DrillFiles,
@@ -41,6 +42,17 @@ function change(part: Partial<DrillWork>): void {
 interface Origin {
   readonly isFromLaptop?: boolean;
   readonly host?: DrillHost | undefined;
+}
+
+/** For a new drill. A stored one keeps its own version, or the implied one if it has none. */
+export const withClusterVersion = (input: DrillInput): DrillInput => ({
+  ...input,
+  kubernetesVersion: useDrill.getState().clusterVersion?.() ?? LATEST_VERSION,
+});
+
+export function chooseVersion(kubernetesVersion: MinorVersion): void {
+  const input = useDrill.getState().work?.input;
+  if (input !== undefined) change({ input: { ...input, kubernetesVersion } });
 }
 
 /** Opens other manifests for editing. A newer form of the same files is compared with their last result. */

@@ -1,7 +1,7 @@
 // Manifests between the drill and the user's computer.
 import type { DrillFiles } from '../../drill/result.ts';
 import { downloadFile, downloadFiles, readPicked, type Picked } from '../files/user-files.ts';
-import { chooseValues, drillManifests, replaceFiles, showDrillProblem } from './drill-actions.ts';
+import { chooseValues, drillManifests, replaceFiles, showDrillProblem, withClusterVersion } from './drill-actions.ts';
 import { useDrill } from './drill-store.ts';
 import { pickedManifests } from './sources.ts';
 
@@ -10,7 +10,7 @@ export async function takeDrillFiles(picked: Picked[] | Promise<Picked[]>): Prom
   useDrill.getState().watched?.leave();
   try {
     const files = pickedManifests(await readPicked(await picked));
-    if (useDrill.getState().screen !== 'edit') return drillManifests({ files });
+    if (useDrill.getState().screen !== 'edit') return drillManifests(withClusterVersion({ files }));
     replaceFiles((others) => ({ ...others, ...files }));
   } catch (error) {
     showDrillProblem(error);

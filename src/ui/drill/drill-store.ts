@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import type { MinorVersion } from '../../api/releases.ts';
 import type {
   DrillCell,
   DrillInput,
@@ -44,6 +45,8 @@ export interface DrillWork {
 export interface DrillState {
   readonly isOpen: boolean;
   readonly screen: 'choose' | 'edit' | 'result';
+  /** The version of the page's cluster, which may start after the drill opens. */
+  readonly clusterVersion?: () => MinorVersion | undefined;
   readonly work?: DrillWork | undefined;
   readonly host?: DrillHost | undefined;
   /** The page shows a run of the drill in place of the user's. */

@@ -26,6 +26,11 @@ describe('stored manifests', () => {
     expect(fromTabJson(toTabJson(state))).toEqual(state);
   });
 
+  it('keeps the Kubernetes version in a link', () => {
+    const input = { ...SAMPLE_SHOP, kubernetesVersion: '1.36' } as const;
+    expect(unsealDrill(sealDrill(input) ?? '')).toEqual(input);
+  });
+
   it('makes only links that it can open', () => {
     expect(unsealDrill(sealDrill(SAMPLE_SHOP) ?? '')).toEqual(SAMPLE_SHOP);
     expect(sealDrill({ files: { a: 'é'.repeat(MAX_DRILL_LINK_BYTES / 2) } })).toBeUndefined();

@@ -1,8 +1,16 @@
 import { useState, type ReactNode } from 'react';
+import { IMPLIED_VERSION, MINOR_VERSIONS, type MinorVersion } from '../../api/releases.ts';
 import { FilePicker } from '../files/files-dialog.tsx';
 import { useRun } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
-import { copyToLaptop, editManifests, replaceFiles, showDrillProblem, startDrill } from './drill-actions.ts';
+import {
+  chooseVersion,
+  copyToLaptop,
+  editManifests,
+  replaceFiles,
+  showDrillProblem,
+  startDrill,
+} from './drill-actions.ts';
 import { saveDrillFiles, takeDrillFiles } from './drill-files.ts';
 import { useDrill, type DrillWork } from './drill-store.ts';
 import css from './drill.module.css';
@@ -72,6 +80,7 @@ export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode
             Copy to the laptop
           </DrillButton>
         )}
+        {!work.isFromLesson && <VersionChoice version={work.input.kubernetesVersion ?? IMPLIED_VERSION} />}
         <small role="status">{copied === files && 'Copied.'}</small>
       </div>
       <PathChoice input={work.input} />
@@ -84,5 +93,21 @@ export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode
         )}
       </Boundary>
     </>
+  );
+}
+
+function VersionChoice({ version }: { readonly version: MinorVersion }): ReactNode {
+  return (
+    <select
+      aria-label="Kubernetes version"
+      value={version}
+      onChange={({ target }) => chooseVersion(target.value as MinorVersion)}
+    >
+      {[...new Set([...MINOR_VERSIONS, version])].map((choice) => (
+        <option key={choice} value={choice}>
+          Kubernetes {choice}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -2,7 +2,7 @@
 import type { DrillInput } from '../../drill/result.ts';
 import type { Page } from '../session/page.ts';
 import { useGuide } from '../stores/guide.ts';
-import { drillManifests, showDrillProblem } from './drill-actions.ts';
+import { drillManifests, showDrillProblem, withClusterVersion } from './drill-actions.ts';
 import { unsealDrill } from './stored-manifests.ts';
 import { useDrill, type DrillHost } from './drill-store.ts';
 import { keepDrills } from './kept-drills.ts';
@@ -13,7 +13,7 @@ export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): voi
   keepDrills();
   const { watched, isOpen } = useDrill.getState();
   watched?.leave();
-  useDrill.setState({ isOpen: true });
+  useDrill.setState({ isOpen: true, clusterVersion: () => page.state.getState().run?.options.topology.version });
   // In a class, an address with a value would take a student out of the teacher's run.
   markAddress(document.querySelector('meta[name="kubarium-class"]') === null);
   if (!isOpen) void restRun(page);
@@ -31,7 +31,7 @@ export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): voi
 export function openDrillAddress(page: Page, value: string): void {
   openDrill(page);
   try {
-    if (value !== '') drillManifests(value === 'shop' ? SAMPLE_SHOP : unsealDrill(value));
+    if (value !== '') drillManifests(value === 'shop' ? withClusterVersion(SAMPLE_SHOP) : unsealDrill(value));
   } catch (error) {
     showDrillProblem(error);
   }

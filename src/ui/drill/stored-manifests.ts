@@ -1,4 +1,5 @@
 // Manifests in a link, and in the browser's storage. fixtures/ has an example of each.
+import type { MinorVersion } from '../../api/releases.ts';
 import { FAILURE_NAMES, type DrillFiles, type DrillInput } from '../../drill/result.ts';
 import { isObject } from '../../lib/json.ts';
 import { LinkError, seal, unseal } from '../../lib/sealed-text.ts';
@@ -57,13 +58,15 @@ const textsIn = (value: unknown): string[] => (Array.isArray(value) ? value.filt
 /** Undefined: the value has another shape. */
 function drillInputOf(value: unknown): DrillInput | undefined {
   if (!isObject(value)) return undefined;
-  const { files, paths, only, seed, helm } = value;
+  const { files, paths, only, seed, helm, kubernetesVersion } = value;
   if (!isObject(files) || !Object.values(files).every(isText)) return undefined;
   return {
     files: files as DrillFiles,
     ...(Array.isArray(paths) && { paths: paths.filter(isText) }),
     ...(Array.isArray(only) && { only: FAILURE_NAMES.filter((name) => only.includes(name)) }),
     ...(typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0 && { seed }),
+    // The drill itself rejects a version that this Kubarium lacks, so the files still open.
+    ...(isText(kubernetesVersion) && { kubernetesVersion: kubernetesVersion as MinorVersion }),
     ...(isObject(helm) && { helm: { values: textsIn(helm['values']), set: textsIn(helm['set']) } }),
   };
 }

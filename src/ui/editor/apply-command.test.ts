@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import { samples } from '../../cli/terminal/samples/index.ts';
+import { LATEST_VERSION } from '../../api/releases.ts';
+import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { applyCommand } from './apply-command.ts';
 
 const files = new Map(
   Object.entries({
-    ...samples,
+    ...samplesFor(LATEST_VERSION),
     'kustomization.yaml': 'resources:\n- ./a.yaml # not b.yaml\n',
     'short/kustomization.yml': 'patches: [{path: patch.yaml}]',
     'long/Kustomization': 'resources: [a.yaml]',

@@ -20,9 +20,10 @@ const EXPLANATION =
 
 export function ChartPreview({ file, files, drafts, source, editor }: Props): ReactNode {
   const now = Math.floor(useRun().options.epoch / 1_000);
+  const { version } = useRun().options.topology;
   const request = useMemo(
-    () => ({ file, files: new Map([...files, ...drafts, [file.path, source]]), now }),
-    [file, files, drafts, source, now],
+    () => ({ file, files: new Map([...files, ...drafts, [file.path, source]]), now, version }),
+    [file, files, drafts, source, now, version],
   );
   const { text = '', error, line, isOutdated, isSlow } = usePreview(request);
   const place = useOutput(text);

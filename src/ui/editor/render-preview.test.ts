@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { IMPLIED_VERSION } from '../../api/releases.ts';
 import { applyCommand } from './apply-command.ts';
 import { chartFileOf } from './chart-file.ts';
 import { renderPreview } from './render-preview.ts';
@@ -17,7 +18,12 @@ const FILES = {
 
 function preview(path: string, changes: Record<string, string> = {}) {
   const files = new Map(Object.entries({ ...FILES, ...changes }));
-  return renderPreview({ file: chartFileOf(path, files) ?? expect.fail('not in a chart'), files, now: 0 });
+  return renderPreview({
+    file: chartFileOf(path, files) ?? expect.fail('not in a chart'),
+    files,
+    now: 0,
+    version: IMPLIED_VERSION,
+  });
 }
 
 it.each([

@@ -1,3 +1,4 @@
+import { RELEASES, type MinorVersion } from '../../api/releases.ts';
 import type { FileReader, Rendered } from '../../cli/helm/chart/chart.ts';
 import { readChart, withDependencies } from '../../cli/helm/chart/load.ts';
 import { InvalidManifestError, manifestText } from '../../cli/helm/chart/manifests.ts';
@@ -14,6 +15,7 @@ export interface PreviewRequest {
   /** The whole home directory, because dependencies can be in other folders. */
   readonly files: Files;
   readonly now: number;
+  readonly version: MinorVersion;
 }
 
 export interface Preview {
@@ -27,14 +29,14 @@ export interface Preview {
 const RELEASE = { name: 'release-name', namespace: 'default', revision: 1, isUpgrade: false };
 
 /** Renders as `helm template` does. The seed is fixed so that random values don't change with every keystroke. */
-export function renderPreview({ file, files, now }: PreviewRequest): Preview {
+export function renderPreview({ file, files, now, version }: PreviewRequest): Preview {
   const misread = file.role === 'overrides' ? misreadValues(file.path, files.get(file.path) ?? '') : [];
   try {
     const reader = homeReader(files);
     const { chart, notes } = withDependencies(readChart(reader, `${HOME}/${file.folder}`.slice(0, -1)), reader);
     misread.push(...misreadDefaults(chart, (path) => path.slice(HOME.length + 1)));
     const values = userValues({ files: file.role === 'overrides' ? [file.path] : [] }, (path) => files.get(path) ?? '');
-    const rendered = renderChart(chart, { release: RELEASE, values, seed: 'preview', now });
+    const rendered = renderChart(chart, { release: RELEASE, values, seed: 'preview', now, client: RELEASES[version] });
     const comments = [...notes, ...misread, ...rendered.warnings].map((note) => `${note.replaceAll(/^/gm, '# ')}\n`);
     return { text: comments.join('') + (outputOf(file, rendered) || '# No output with these values.') };
   } catch (error) {
@@ -50,7 +52,7 @@ function outputOf({ path, role }: ChartFile, { manifests, hooks, notes }: Render
     (manifest) => role !== 'template' || manifest.path === `${HOME}/${path}`,
   );
   // Without the Source comments, a template's output starts on the same line as the template.
-  if (role === 'template') return shown.map(({ text }) => text).join('\n---\n');
+  if (role === 'template') return shown.map(({ text }) => text.trimEnd()).join('\n---\n');
   return manifestText(shown).replace(/^---\n/, '');
 }
 

@@ -1,6 +1,7 @@
 // Compares `kubectl X --help` of the laptop with the real one for every verb: usage, names, subcommands, and flags with their defaults. The
 // sentences between them differ.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { LATEST_VERSION } from '../../api/releases.ts';
 import { Bench, realKubectl } from '../../gateway/clients.testing.ts';
 
 interface Shape {
@@ -36,17 +37,14 @@ function shapeOf(help: string): Shape {
 describe.skipIf(realKubectl === undefined)("help has upstream's structure", () => {
   let bench: Bench;
   beforeAll(async () => {
-    bench = await Bench.start('--workers', '1', '--control-planes', '1');
+    bench = await Bench.start('--kubernetes-version', LATEST_VERSION, '--workers', '1', '--control-planes', '1');
   }, 120_000);
   afterAll(() => bench.stop());
 
   it('for every verb', async () => {
     const root = await bench.kubectl(['--help']);
     const ROOT_COMMAND = /^ {2}([a-z-]+) {2,}\S/gm;
-    const waiting = [...root.stdout.matchAll(ROOT_COMMAND)]
-      .map(([, name = '']) => [name])
-      // The laptop has no preferences file between sessions.
-      .filter(([name]) => name !== 'alpha');
+    const waiting = [...root.stdout.matchAll(ROOT_COMMAND)].map(([, name = '']) => [name]);
     expect(waiting.length).toBeGreaterThan(40);
     const differing: Record<string, { readonly ours: Shape; readonly theirs: Shape }> = {};
     for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) {

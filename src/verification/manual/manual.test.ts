@@ -18,7 +18,7 @@ import {
 } from '../../api/visitors.ts';
 import { COMMANDS as VERBS } from '../../cli/kubectl/commands/index.ts';
 import { MAX_STEPS as TEMPLATE_STEPS } from '../../cli/text/template/limits.ts';
-import { samples } from '../../cli/terminal/samples/index.ts';
+import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { laptopCommands } from '../../cli/terminal/session.ts';
 import type { Session } from '../../cli/terminal/laptop.ts';
 import { parseTable, type Settings } from '../../client/command-line/settings.ts';
@@ -219,7 +219,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
   figures,
   'image-counts': () =>
     `The registry has ${count(simulated.length)} repositories with a shell, a model or a component, and ${count(standIns.length)} with a stand-in.`,
-  'image-yaml': () => codeBlock('yaml', samples['image.yaml'] ?? ''),
+  'image-yaml': () => codeBlock('yaml', samplesFor(LATEST_VERSION)['image.yaml'] ?? ''),
   images: imagesByRegistry,
   kcna: () => curriculumList(KCNA),
   kinds: () => names([...new Set(KINDS.map(({ kind }) => kind))].sort()),
@@ -233,7 +233,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
   lessons: lessonList,
   limits: () => table([['Subject', 'Limit'], ...LIMITS]),
   parameters,
-  samples: () => names(Object.keys(samples).sort()),
+  samples: () => names(Object.keys(samplesFor(LATEST_VERSION)).sort()),
   settings: () =>
     [API_SERVER, MANAGER, SCHEDULER, CLOUD_MANAGER, ETCD, KUBELET, PROXY, COREDNS, METRICS_SERVER, AUTOSCALER]
       .map(settingsOf)

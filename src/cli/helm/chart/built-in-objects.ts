@@ -9,7 +9,7 @@ import type { Dict, Value } from '../../text/template/value.ts';
 import { fail, fn, fromJson, Int, nilIfEmpty, stringList, Struct, typed, viewOf } from '../../text/template/value.ts';
 import { HelmError } from '../errors.ts';
 import { toYaml } from '../functions/encoding.ts';
-import { DEFAULT_API_VERSIONS, DEFAULT_KUBE_VERSION, HELM_VERSION } from './capabilities.ts';
+import { DEFAULT_CLIENT, defaultApiVersions, helmVersion } from './capabilities.ts';
 import type { ChartFiles, Metadata, RenderOptions } from './chart.ts';
 import { METADATA } from './metadata.ts';
 import { OMITTED } from './omitted-files.ts';
@@ -33,9 +33,10 @@ export function releaseObject({ name, namespace, revision, isUpgrade }: RenderOp
 }
 
 /** `normalized` lacks a vendor's suffix, which constraints would take for a prerelease. */
-export function parseKubeVersion(
-  text = DEFAULT_KUBE_VERSION,
-): Record<'full' | 'normalized' | 'major' | 'minor', string> {
+export function parseKubeVersion({
+  client = DEFAULT_CLIENT,
+  kubeVersion: text = `v${client.version}.0`,
+}: Pick<RenderOptions, 'client' | 'kubeVersion'>): Record<'full' | 'normalized' | 'major' | 'minor', string> {
   const full = text.startsWith('v') ? text : `v${text}`;
   const [normalized, major = '', minor = ''] = /^v(\d+)\.(\d+)(?:\.\d+)?/.exec(full) ?? [];
   if (normalized === undefined)
@@ -43,11 +44,12 @@ export function parseKubeVersion(
   return { full, normalized, major, minor };
 }
 
-export function capabilitiesObject({ kubeVersion, apiVersions = DEFAULT_API_VERSIONS }: RenderOptions): Struct {
-  const { full, normalized, major, minor } = parseKubeVersion(kubeVersion);
+export function capabilitiesObject(options: RenderOptions): Struct {
+  const { client = DEFAULT_CLIENT, apiVersions = defaultApiVersions(client) } = options;
+  const { full, normalized, major, minor } = parseKubeVersion(options);
   const methods = { GitVersion: fn([], () => full), String: fn([], () => normalized) };
   const json = new Map(
-    Object.entries(HELM_VERSION).map(([key, value]) => [key.replace(/\B[A-Z]/g, '_$&').toLowerCase(), value]),
+    Object.entries(helmVersion(client)).map(([key, value]) => [key.replace(/\B[A-Z]/g, '_$&').toLowerCase(), value]),
   );
   return new Struct('*common.Capabilities', {
     KubeVersion: new Struct(
@@ -58,7 +60,7 @@ export function capabilitiesObject({ kubeVersion, apiVersions = DEFAULT_API_VERS
     APIVersions: typed([...apiVersions], 'common.VersionSet', {
       Has: fn(['string'], (name) => apiVersions.includes(name)),
     }),
-    HelmVersion: new Struct('version.BuildInfo', HELM_VERSION, { json }),
+    HelmVersion: new Struct('version.BuildInfo', helmVersion(client), { json }),
   });
 }
 

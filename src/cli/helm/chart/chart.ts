@@ -1,3 +1,5 @@
+import type { KubernetesRelease } from '../../../api/releases.ts';
+
 /** As in Go, numbers from YAML are floats (`number`), while `--set` gives integers (`bigint`). Templates print them differently. */
 export type Value = null | boolean | number | bigint | string | Value[] | Values;
 export type Values = Map<string, Value>;
@@ -72,6 +74,8 @@ export interface RenderOptions {
   readonly seed: string;
   /** Milliseconds since 1970. */
   readonly now: number;
+  /** The Kubernetes release that this Helm was built for. Default: `DEFAULT_CLIENT`. */
+  readonly client?: KubernetesRelease;
   /** These two default to what `helm template` assumes without a cluster. */
   readonly kubeVersion?: string;
   readonly apiVersions?: readonly string[];

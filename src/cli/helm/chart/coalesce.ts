@@ -1,4 +1,6 @@
 // Fills the user's values with the defaults of a chart and its subcharts. Models pkg/chart/common/util/coalesce.go.
+import { hasFeature } from '../../../api/features.ts';
+import { DEFAULT_CLIENT } from './capabilities.ts';
 import { HelmError } from '../errors.ts';
 import type { Chart, Value, Values } from './chart.ts';
 import { ignoreWarning, type Warn } from './failures.ts';
@@ -7,12 +9,14 @@ import { copyValues, valuesToJson } from './values.ts';
 interface Options {
   /** A null normally deletes a default. It is kept while it still has to reach the defaults of a subchart. */
   readonly keepNulls: boolean;
+  readonly dropsNullDefaults?: boolean;
   readonly warn: Warn;
 }
 
 /** Aliases, conditions and imports only count if the chart comes from `resolveSubcharts`. */
-export function computedValues(chart: Chart, values: Values, warn = ignoreWarning): Values {
-  return fillChart(chart, copyValues(values), chart.metadata.name, { keepNulls: false, warn });
+export function computedValues(chart: Chart, values: Values, client = DEFAULT_CLIENT, warn = ignoreWarning): Values {
+  const dropsNullDefaults = hasFeature(client, 'HelmDropsNullDefaults');
+  return fillChart(chart, copyValues(values), chart.metadata.name, { keepNulls: false, dropsNullDefaults, warn });
 }
 
 /** The defaults of a chart and its subcharts, with `imports` at the lowest priority. */
@@ -33,10 +37,14 @@ export function coalesceTables(values: Values, defaults: Values): Values {
 function fillChart(chart: Chart, values: Values, path: string, options: Options): Values {
   for (const [key, fallback] of copyValues(chart.values)) {
     const value = values.get(key);
+    const keepNulls = options.keepNulls || chart.subcharts.some(({ metadata }) => metadata.name === key);
+    if (options.dropsNullDefaults && (value === undefined || !keepNulls)) {
+      if (value === undefined && fallback === null) continue;
+      deleteNulls(fallback);
+    }
     if (value === undefined) values.set(key, fallback);
     else if (value === null && !options.keepNulls) values.delete(key);
     else if (value instanceof Map && fallback instanceof Map) {
-      const keepNulls = options.keepNulls || chart.subcharts.some(({ metadata }) => metadata.name === key);
       fillTable(value, fallback, `${path}.${key}`, { ...options, keepNulls });
     } else if (value instanceof Map && fallback !== null)
       options.warn(`warning: skipped value for ${path}.${key}: Not a table.`);
@@ -49,6 +57,14 @@ function fillChart(chart: Chart, values: Values, path: string, options: Options)
     values.set(name, fillChart(subchart, table, `${path}.${name}`, options));
   }
   return values;
+}
+
+function deleteNulls(table: Value): void {
+  if (!(table instanceof Map)) return;
+  for (const [key, value] of table) {
+    if (value === null) table.delete(key);
+    else deleteNulls(value);
+  }
 }
 
 function fillTable(table: Values, defaults: Values, path: string, options: Options): void {

@@ -18,7 +18,7 @@ export class Engine {
   /** What the chart passed to `fail` or `required`. */
   #failure: string | undefined;
 
-  constructor({ seed, now, lookup, lint = false }: RenderOptions, warn: Warn) {
+  constructor({ client, seed, now, lookup, lint = false }: RenderOptions, warn: Warn) {
     const reject = (message: string, label: string): string => {
       if (lint) {
         warn(`${label} message=${quote(message)}`);
@@ -28,7 +28,7 @@ export class Engine {
       return fail(message);
     };
     const functions: Functions = {
-      ...chartFunctions({ seed, now, warn }),
+      ...chartFunctions({ seed, now, warn, client }),
       include: fn(['string', 'any'], (name, data) => this.#templates.execute(name, data)),
       tpl: fn(['string', 'any'], (text, data) => this.#tpl(text, data)),
       fail: fn(['string'], (message) => reject(message, 'level=INFO msg="funcMap fail"')),

@@ -1,3 +1,5 @@
+import { hasFeature } from '../../../api/features.ts';
+import { DEFAULT_CLIENT } from './capabilities.ts';
 import { byteLength } from '../../../lib/byte-text.ts';
 import { Budget, checkDepth } from '../../../lib/limits.ts';
 import { sortedStrings } from '../../../lib/order.ts';
@@ -106,7 +108,12 @@ export function readChartFiles(reader: FileReader, root: string): ChartFiles {
 }
 
 /** Charts in git rarely contain their dependencies, so this takes missing ones from `file://` paths and sibling folders. */
-export function withDependencies(root: Chart, reader: FileReader): { chart: Chart; notes: string[] } {
+export function withDependencies(
+  root: Chart,
+  reader: FileReader,
+  client = DEFAULT_CLIENT,
+): { chart: Chart; notes: string[] } {
+  const command = hasFeature(client, 'HelmErrorTexts') ? "'helm dependency build'" : '`helm dependency build`';
   const notes = new Set<string>();
   const budget = new Budget(MAX_SUBCHARTS, 'subcharts');
   const size = sizeBudget();
@@ -135,7 +142,7 @@ export function withDependencies(root: Chart, reader: FileReader): { chart: Char
     });
     if (missing.length > 0)
       throw new MissingDependencyError(
-        'an error occurred while checking for chart dependencies. You may need to run `helm dependency build` to fetch missing ' +
+        `an error occurred while checking for chart dependencies. You may need to run ${command} to fetch missing ` +
           `dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`,
       );
     const raw = new Map(chart.raw);

@@ -1,4 +1,6 @@
 // Splits rendered files into documents, separates the hooks and sorts both. Models pkg/release/v1/util.
+import { hasFeature } from '../../../api/features.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { limitText } from '../../../lib/limits.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { HelmError } from '../errors.ts';
@@ -49,16 +51,23 @@ export function manifestText(manifests: readonly Pick<Manifest, 'source' | 'text
 }
 
 /** Unlike YAML, Helm also splits at `---apiVersion: v1`, which templates produce when they trim too much. */
-export function splitManifests(text: string): string[] {
-  const documents = text.trim().split(/(?:^|\n)---\s*/);
-  return documents.map((document) => document.trim()).filter((document) => document !== '');
+function splitManifests(text: string, client: KubernetesRelease): string[] {
+  const documents = text.trimStart().split(/(?:^|\n)---\s*/);
+  const untrimmed = hasFeature(client, 'HelmKeepsTrailingSpace') ? documents.length - 1 : -1;
+  return documents
+    .map((document, index) => (index === untrimmed ? document : document.trim()))
+    .filter((document) => document !== '');
 }
 
-export function sortManifests(rendered: readonly RenderedFile[], warn: Warn): { manifests: Manifest[]; hooks: Hook[] } {
+export function sortManifests(
+  rendered: readonly RenderedFile[],
+  client: KubernetesRelease,
+  warn: Warn,
+): { manifests: Manifest[]; hooks: Hook[] } {
   const files = sortBy(rendered, ({ source }) => source).filter(({ text }) => text.trim() !== '');
   const manifests: Manifest[] = [];
   const hooks: Hook[] = [];
-  for (const document of documentsOf(files)) {
+  for (const document of documentsOf(files, client)) {
     const { kind = '', metadata: { name = '', annotations = {} } = {} } = headOf(document, files);
     const list = (key: string): string[] => annotations[key]?.split(',').map((word) => word.trim().toLowerCase()) ?? [];
     const events = list('helm.sh/hook').map((event) => (event === 'test-success' ? 'test' : event));
@@ -71,10 +80,10 @@ export function sortManifests(rendered: readonly RenderedFile[], warn: Warn): { 
   return { manifests: sortByKind(manifests), hooks: sortByKind(hooks) };
 }
 
-function documentsOf(files: readonly RenderedFile[]): RenderedFile[] {
+function documentsOf(files: readonly RenderedFile[], client: KubernetesRelease): RenderedFile[] {
   let count = 0;
   return files.flatMap((file) => {
-    const texts = splitManifests(file.text);
+    const texts = splitManifests(file.text, client);
     count += texts.length;
     if (count > MAX_DOCUMENTS) throw new HelmError(`${file.source}: ${limitText(`${MAX_DOCUMENTS} manifests`)}`);
     return texts.map((text) => ({ ...file, text }));

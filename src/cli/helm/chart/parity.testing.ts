@@ -1,5 +1,6 @@
 // `helm template` by real Helm and by our renderer, for the tests and for `npm run compare-charts`.
 import { spawnSync } from 'node:child_process';
+import { LATEST_VERSION, RELEASES } from '../../../api/releases.ts';
 import { HelmError } from '../errors.ts';
 import type { FileReader } from './chart.ts';
 import { readChart, withDependencies } from './load.ts';
@@ -19,11 +20,12 @@ export const TEMPLATE_ARGS = ['template', 'demo', '.', '--include-crds'];
 
 /** What `runHelm` should return for `TEMPLATE_ARGS` in the folder `path`. */
 export function ourTemplate(reader: FileReader, path: string, flags: ValueFlags = {}, now = 0): string {
+  const client = RELEASES[LATEST_VERSION];
   try {
-    const { chart } = withDependencies(readChart(reader, path), reader);
+    const { chart } = withDependencies(readChart(reader, path), reader, client);
     const values = userValues(flags, (name) => reader.read(`${path}/${name}`) ?? '');
-    const { crds, manifests, hooks } = render(chart, { values, now });
-    return manifestText([...crds, ...manifests, ...hooks]).trim();
+    const { crds, manifests, hooks } = render(chart, { values, now, client });
+    return `${manifestText([...crds, ...manifests]).trim()}\n${manifestText(hooks)}`.trim();
   } catch (error) {
     if (error instanceof HelmError) return `Error: ${error.message}`.trim();
     throw error;

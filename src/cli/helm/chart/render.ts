@@ -1,3 +1,4 @@
+import { DEFAULT_CLIENT } from './capabilities.ts';
 import { Budget } from '../../../lib/limits.ts';
 import { sortBy } from '../../../lib/order.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
@@ -36,15 +37,17 @@ interface Scope {
 }
 
 export function renderChart(original: Chart, options: RenderOptions): Rendered {
+  const { client = DEFAULT_CLIENT } = options;
   const warnings = new Set<string>();
   const warn: Warn = (message) => void warnings.add(message);
   const chart = resolveSubcharts(original, options.values, warn);
-  const scopes = withContext('', () => scopesOf(chart, computedValues(chart, options.values, warn), options));
+  const scopes = withContext('', () => scopesOf(chart, computedValues(chart, options.values, client, warn), options));
   if (options.skipSchemaValidation !== true) checkSchemas(scopes, warn);
   if (options.lint !== true) checkKubeVersion(chart, options);
   const files = renderTemplates(scopes, new Engine(options, warn));
   const { manifests, hooks } = sortManifests(
     files.filter(({ source }) => !source.endsWith('NOTES.txt')),
+    client,
     warn,
   );
   const notes = files.find(({ source }) => source === `${chart.metadata.name}/templates/NOTES.txt`)?.text ?? '';
@@ -92,7 +95,7 @@ function checkSchemas(scopes: readonly Scope[], warn: Warn): void {
 }
 
 function checkKubeVersion({ metadata: { kubeVersion = '' } }: Chart, options: RenderOptions): void {
-  const { full, normalized } = parseKubeVersion(options.kubeVersion);
+  const { full, normalized } = parseKubeVersion(options);
   if (kubeVersion !== '' && !satisfies(normalized, kubeVersion))
     throw new HelmError(`chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${full}`);
 }

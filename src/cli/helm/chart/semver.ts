@@ -55,9 +55,9 @@ interface Comparison {
   readonly precision: number;
 }
 
-export function parseConstraint(text: string): (version: Version) => boolean {
+export function parseConstraint(text: string, quotesErrors = false): (version: Version) => boolean {
   if (text.length > MAX_LENGTH) throw new HelmError(`improper constraint: longer than ${MAX_LENGTH} characters`);
-  const alternatives = text.split('||').map(parseComparisons);
+  const alternatives = text.split('||').map((part) => parseComparisons(part, quotesErrors));
   return (version) =>
     alternatives.some((comparisons) => {
       if (version.prerelease !== '' && comparisons.every(({ bound }) => bound.prerelease === '')) return false;
@@ -65,7 +65,8 @@ export function parseConstraint(text: string): (version: Version) => boolean {
     });
 }
 
-function parseComparisons(text: string): Comparison[] {
+function parseComparisons(text: string, quotesErrors: boolean): Comparison[] {
+  const improper = () => new HelmError(`improper constraint: ${quotesErrors ? JSON.stringify(text) : text}`);
   const words = text
     .trim()
     .replace(/([^\s,]+)\s+-\s+/g, '>=$1 <=')
@@ -73,12 +74,12 @@ function parseComparisons(text: string): Comparison[] {
     .split(/\s*,\s*|\s+/);
   return words.map((word) => {
     const [, operator = '', digits, suffix = ''] = COMPARISON.exec(word) ?? [];
-    if (digits === undefined) throw new HelmError(`improper constraint: ${text}`);
+    if (digits === undefined) throw improper();
     const parts = digits.split('.');
     const wildcard = parts.findIndex((part) => /^[xX*]$/.test(part));
     const numbers = wildcard < 0 ? parts : parts.slice(0, wildcard);
     const bound = parseVersion((numbers.join('.') || '0') + suffix);
-    if (bound === undefined) throw new HelmError(`improper constraint: ${text}`);
+    if (bound === undefined) throw improper();
     return { operator, bound, precision: numbers.length };
   });
 }

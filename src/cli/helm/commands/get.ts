@@ -17,8 +17,8 @@ export const get: Command = {
   short: 'print what Helm has stored about a release',
   subcommands: [
     {
-      ...part('all', 'print everything', ({ out }, release) =>
-        out(releaseText(release, { chart: true, values: true })),
+      ...part('all', 'print everything', (context, release) =>
+        context.out(releaseText(context, release, { chart: true, values: true })),
       ),
       unsupportedFlags: ['template'],
     },
@@ -42,7 +42,7 @@ function part(name: string, short: string, print: Print, flags: readonly FlagSpe
 
 function printValues(context: Context, release: Release): void {
   const all = context.flags.bool('all');
-  const values = all ? sortKeys(valuesToJson(allValues(release))) : (release.config ?? null);
+  const values = all ? sortKeys(valuesToJson(allValues(release, context.client))) : (release.config ?? null);
   printOutput(context, values, `${all ? 'COMPUTED' : 'USER-SUPPLIED'} VALUES:\n${emitYaml(values)}`);
 }
 

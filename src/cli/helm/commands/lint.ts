@@ -63,7 +63,7 @@ export const lint: Command = {
   async run(context) {
     const { args, flags, namespace, out } = context;
     const kubeVersion = flags.string('kube-version');
-    if (kubeVersion !== '') parseKubeVersion(kubeVersion);
+    if (kubeVersion !== '') parseKubeVersion({ kubeVersion });
     const options: RenderOptions = {
       ...renderInputs(context),
       ...(kubeVersion && { kubeVersion }),

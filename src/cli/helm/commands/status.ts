@@ -24,7 +24,7 @@ export const status: Command = {
     const resources = await readResources(context, release);
     const tables = Object.entries(resources).map(([kind, objects]) => `==> ${kind}\n${tableText(objects)}\n`);
     const data = { ...release, info: { ...release.info, resources }, chart: undefined, labels: undefined };
-    printOutput(context, data, releaseText(release, { resources: tables.join('') }));
+    printOutput(context, data, releaseText(context, release, { resources: tables.join('') }));
   },
 };
 

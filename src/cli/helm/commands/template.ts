@@ -1,5 +1,6 @@
+import { hasFeature } from '../../../api/features.ts';
 import { Glob } from '../../../lib/glob.ts';
-import { DEFAULT_API_VERSIONS } from '../chart/capabilities.ts';
+import { defaultApiVersions } from '../chart/capabilities.ts';
 import type { Manifest, Rendered } from '../chart/chart.ts';
 import { InvalidManifestError, manifestText } from '../chart/manifests.ts';
 import type { Command, Context } from '../command.ts';
@@ -50,8 +51,14 @@ export const template: Command = {
     );
     const all = [...manifests, ...hooks];
     const selected = flags.list('show-only').flatMap((pattern) => select(all, pattern));
+    // For --show-only, Helm splits its whole output again, which trims every document but the last.
+    const resplit = (document: Document): Document => {
+      const keepsEnd = document === all.at(-1) && hasFeature(context.client, 'HelmKeepsTrailingSpace');
+      const text = keepsEnd && hooks.length > 0 ? document.text : document.text.trimEnd();
+      return { ...document, text: keepsEnd ? `${text}\n` : text };
+    };
     if (flags.string('output-dir') !== '') writeDocuments(context, plan.name, selected.length > 0 ? selected : all);
-    else if (selected.length > 0) out(manifestText(selected));
+    else if (selected.length > 0) out(manifestText(selected.map(resplit)));
     else out(`${manifestText(manifests).trim()}\n${manifestText(hooks)}`);
   },
 };
@@ -59,7 +66,7 @@ export const template: Command = {
 async function render(context: Context, plan: Plan): Promise<Rendered> {
   const { flags } = context;
   const kubeVersion = flags.string('kube-version');
-  const apiVersions = [...DEFAULT_API_VERSIONS, ...flags.list('api-versions')];
+  const apiVersions = [...defaultApiVersions(context.client), ...flags.list('api-versions')];
   try {
     return await renderPlan(context, plan, kubeVersion === '' ? { apiVersions } : { apiVersions, kubeVersion });
   } catch (error) {

@@ -28,7 +28,7 @@ export const test: Command = {
     const errors: string[] = [];
     await runHooks(context, release, 'test', tests, async () => {
       await saveRevision(context, release);
-      out(releaseText(release, { values: flags.bool('debug'), hideNotes: true }));
+      out(releaseText(context, release, { values: flags.bool('debug'), hideNotes: true }));
       if (flags.bool('logs')) await printLogs(context, tests).catch((error) => errors.push(messageOf(error)));
     }).catch((error) => errors.unshift(messageOf(error)));
     if (errors.length > 0) throw new HelmError(errors.join('\n'));

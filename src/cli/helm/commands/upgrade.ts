@@ -90,10 +90,11 @@ async function upgradeRelease(context: Context, requested: Plan): Promise<Releas
 }
 
 /** Without any flag, Helm keeps the earlier values only if the user passes no new ones. */
-function withEarlierValues({ flags }: Context, plan: Plan, current: Release): Plan {
+function withEarlierValues({ flags, client }: Context, plan: Plan, current: Release): Plan {
   if (flags.bool('reset-values')) return plan;
   const values = coalesceTables(plan.values, valuesFromJson(current.config ?? {}));
-  if (flags.bool('reuse-values')) return { ...plan, values, chart: { ...plan.chart, values: allValues(current) } };
+  if (flags.bool('reuse-values'))
+    return { ...plan, values, chart: { ...plan.chart, values: allValues(current, client) } };
   return flags.bool('reset-then-reuse-values') || plan.values.size === 0 ? { ...plan, values } : plan;
 }
 

@@ -1,4 +1,4 @@
-import { HELM_VERSION } from '../chart/capabilities.ts';
+import { helmVersion } from '../chart/capabilities.ts';
 import type { Command } from '../command.ts';
 import { expandFlag } from '../flag-template.ts';
 
@@ -12,9 +12,10 @@ export const version: Command = {
   ],
   run(context) {
     const { flags, out } = context;
-    const fields = Object.entries(HELM_VERSION);
+    const build = helmVersion(context.client);
+    const fields = Object.entries(build);
     if (flags.string('template') !== '') out(expandFlag(context, 'template', new Map(fields)));
-    else if (flags.bool('short')) out(`${HELM_VERSION.Version}+g${HELM_VERSION.GitCommit.slice(0, 7)}\n`);
+    else if (flags.bool('short')) out(`${build.Version}+g${build.GitCommit.slice(0, 7)}\n`);
     else out(`version.BuildInfo{${fields.map(([key, value]) => `${key}:"${value}"`).join(', ')}}\n`);
   },
 };

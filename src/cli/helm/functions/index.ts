@@ -1,4 +1,7 @@
 // The functions of Sprig 3.3 and Helm, except for those that need the chart or the cluster.
+import { hasFeature } from '../../../api/features.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
+import { DEFAULT_CLIENT } from '../chart/capabilities.ts';
 import { MILLISECOND } from '../../../lib/time.ts';
 import { fn, type Functions, isTruthy, kindOf, typeOf, variadic } from '../../text/template/value.ts';
 import { certificateFunctions } from './certificates.ts';
@@ -11,7 +14,8 @@ import { PATH_FUNCTIONS } from './paths.ts';
 import { regexFunctions } from './regex.ts';
 import { secretFunctions, seededBytes } from './secrets.ts';
 import { STRING_FUNCTIONS } from './strings.ts';
-import { VERSION_FUNCTIONS } from './versions.ts';
+import { toToml } from './toml.ts';
+import { versionFunctions } from './versions.ts';
 
 /** A template that mentions one of these still parses, and fails only if it calls the function. */
 export const NOT_SIMULATED = ['abbrevboth', 'b32dec', 'decryptAES', 'derivePassword', 'encryptAES', 'fromToml'];
@@ -41,13 +45,14 @@ const GENERAL_FUNCTIONS: Functions = {
 };
 
 interface Options {
+  readonly client?: KubernetesRelease | undefined;
   readonly seed: string;
   /** Milliseconds since 1970. */
   readonly now: number;
   readonly warn?: (message: string) => void;
 }
 
-export function chartFunctions({ seed, now, warn }: Options): Functions {
+export function chartFunctions({ seed, now, warn, client = DEFAULT_CLIENT }: Options): Functions {
   const random = seededBytes(seed);
   const micros = Math.round(now * MILLISECOND);
   const functions = {
@@ -58,7 +63,7 @@ export function chartFunctions({ seed, now, warn }: Options): Functions {
     ...DICT_FUNCTIONS,
     ...ENCODING_FUNCTIONS,
     ...PATH_FUNCTIONS,
-    ...VERSION_FUNCTIONS,
+    ...versionFunctions(client),
     ...regexFunctions(),
     ...dateFunctions(micros),
     ...secretFunctions(random),
@@ -67,6 +72,7 @@ export function chartFunctions({ seed, now, warn }: Options): Functions {
   for (const [name, target] of Object.entries(functions))
     for (const [prefix, names] of Object.entries(PREFIXED))
       if (names.includes(name)) functions[prefix + name.charAt(0).toUpperCase() + name.slice(1)] = target;
+  if (hasFeature(client, 'HelmMustToToml')) functions['mustToToml'] = fn(['any'], toToml);
   for (const name of NOT_SIMULATED) functions[name] = variadic([], 'any', () => notSimulated(`the function ${name}`));
   return functions;
 }

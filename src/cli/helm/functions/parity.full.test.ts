@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { LATEST_VERSION, RELEASES } from '../../../api/releases.ts';
 import { base64ToText } from '../../../lib/base64.ts';
 import { loadChart } from '../chart/load.ts';
 import { renderChart } from '../chart/render.ts';
@@ -35,7 +36,13 @@ function outcome(error: string): string {
 function ourError(template: string): string {
   const release = { name: 'r', namespace: 'default', revision: 1, isUpgrade: false };
   try {
-    renderChart(loadChart(chartFiles(template)), { release, values: new Map(), seed: '', now: 0 });
+    renderChart(loadChart(chartFiles(template)), {
+      release,
+      values: new Map(),
+      seed: '',
+      now: 0,
+      client: RELEASES[LATEST_VERSION],
+    });
     return '';
   } catch (error) {
     if (error instanceof HelmError) return error.message;

@@ -1,3 +1,5 @@
+import { hasFeature } from '../../../api/features.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { spend } from '../../text/template/limits.ts';
 import { fail, fn, type Functions, Int, Struct, typeOf, type Value } from '../../text/template/value.ts';
 import { compareVersions, parseConstraint, parseVersion, type Version } from '../chart/semver.ts';
@@ -5,18 +7,18 @@ import { HelmError } from '../errors.ts';
 
 const VERSION_TYPE = '*semver.Version';
 
-export const VERSION_FUNCTIONS: Functions = {
+export const versionFunctions = (client: KubernetesRelease): Functions => ({
   semver: fn(['string'], versionObject),
   semverCompare: fn(['string', 'string'], (constraint, version) => {
     spend(constraint.length);
     try {
-      return parseConstraint(constraint)(versionOf(version));
+      return parseConstraint(constraint, hasFeature(client, 'HelmErrorTexts'))(versionOf(version));
     } catch (error) {
       if (error instanceof HelmError) fail(error.message);
       throw error;
     }
   }),
-};
+});
 
 function versionOf(text: string): Version {
   spend(32);

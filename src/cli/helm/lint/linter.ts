@@ -74,7 +74,7 @@ export class Linter {
   #lintTemplates(chart: Chart): void {
     for (const text of misreadDefaults(chart)) note(this.#context, text);
     const output = new Map(this.#render(this.#withSiblings(chart)).map(({ source, text }) => [source, text]));
-    const minorVersion = Number(parseKubeVersion(this.#options.kubeVersion).normalized.split('.')[1]);
+    const minorVersion = Number(parseKubeVersion(this.#options).normalized.split('.')[1]);
     for (const name of chart.templates.keys()) {
       const extension = /\.[^./]*$/.exec(name)?.[0] ?? '';
       if (!['.yaml', '.yml', '.tpl', '.txt'].includes(extension))
@@ -94,7 +94,7 @@ export class Linter {
         );
       const isValid = this.#eachObject(name, text, (object) => {
         this.#report('WARNING', name, nameProblem(object));
-        this.#report('WARNING', name, deprecation(object, minorVersion));
+        this.#report('WARNING', name, deprecation(object, minorVersion, this.#context.client));
         this.#report('ERROR', name, structureProblem(object, text));
       });
       if (!isValid) return;

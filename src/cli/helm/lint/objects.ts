@@ -1,4 +1,6 @@
 // The linter's rules for rendered objects and CRDs.
+import type { KubernetesRelease } from '../../../api/releases.ts';
+import { lacksApiVersion } from '../chart/capabilities.ts';
 import { dns1035Label, dns1123Label, dns1123Subdomain, pathSegment } from '../../../api/names.ts';
 import { at, list, str } from '../../kubectl/object.ts';
 import { goQuote } from '../../text/go-quote.ts';
@@ -24,8 +26,9 @@ const REMOVED: readonly (readonly [string, string, number, number, string])[] = 
   ['autoscaling/v2beta2', 'HorizontalPodAutoscaler', 23, 26, 'autoscaling/v2'],
 ];
 
-export function deprecation(object: unknown, minorVersion: number): string | undefined {
+export function deprecation(object: unknown, minorVersion: number, client: KubernetesRelease): string | undefined {
   const [apiVersion, kind] = [str(object, 'apiVersion'), str(object, 'kind')];
+  if (lacksApiVersion(client, apiVersion)) return undefined;
   for (const [old, kinds, deprecated, removed, replacement] of REMOVED)
     if (old === apiVersion && kinds.split(' ').includes(kind) && minorVersion >= deprecated)
       return `${old} ${kind} is deprecated in v1.${deprecated}+, unavailable in v1.${removed}+; use ${replacement} ${kind}`;

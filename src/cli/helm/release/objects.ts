@@ -1,4 +1,5 @@
 // Applies and deletes the objects of a manifest. Models Helm's pkg/kube.
+import { hasFeature } from '../../../api/features.ts';
 import { Discovery, groupVersionKind, noKindMatch, pathTo } from '../../kubectl/discovery.ts';
 import { aggregateText, hasReason } from '../../kubectl/errors.ts';
 import { objectsOf, parseManifest } from '../../kubectl/manifest.ts';
@@ -124,10 +125,11 @@ async function apply(context: Context, target: Target, force: boolean): Promise<
   try {
     await request(context, 'Patch', pathOf(target), { body, query, contentType: 'application/apply-patch+yaml' });
   } catch (error) {
-    if (!hasReason(error, 'Conflict')) throw error;
-    throw new HelmError(
-      `conflict occurred while applying object ${namespace}/${name} ${groupVersionKind(resource)}: ${error.message}`,
-    );
+    const subject = `object ${namespace}/${name} ${groupVersionKind(resource)}`;
+    if (hasReason(error, 'Conflict'))
+      throw new HelmError(`conflict occurred while applying ${subject}: ${error.message}`);
+    if (!hasFeature(context.client, 'HelmErrorTexts')) throw error;
+    throw new HelmError(`server-side apply failed for ${subject}: ${messageOf(error)}`);
   }
 }
 

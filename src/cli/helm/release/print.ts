@@ -22,7 +22,7 @@ interface Sections {
 }
 
 /** The summary that `install`, `upgrade`, `status`, `test` and `get all` share. */
-export function releaseText(release: Release, sections: Sections): string {
+export function releaseText({ client }: Context, release: Release, sections: Sections): string {
   const { name, namespace, version, info, chart, config, manifest = '' } = release;
   const lines = [
     `NAME: ${name}`,
@@ -39,7 +39,7 @@ export function releaseText(release: Release, sections: Sections): string {
   lines.push(...testLines(release));
   if (sections.values) {
     lines.push('USER-SUPPLIED VALUES:', emitYaml(config ?? null));
-    lines.push('COMPUTED VALUES:', valuesToYaml(allValues(release)));
+    lines.push('COMPUTED VALUES:', valuesToYaml(allValues(release, client)));
   }
   if (sections.values || info.description === 'Dry run complete')
     lines.push(`HOOKS:\n${hooksText(release)}MANIFEST:`, manifest);
@@ -63,6 +63,6 @@ function testLines({ hooks }: Release): string[] {
 /** Prints the outcome of an install or upgrade. */
 export function printRelease(context: Context, release: Release): void {
   const sections = { values: context.flags.bool('debug'), hideNotes: context.flags.bool('hide-notes') };
-  const text = releaseText({ ...release, config: release.config ?? {} }, sections);
+  const text = releaseText(context, { ...release, config: release.config ?? {} }, sections);
   printOutput(context, { ...release, labels: undefined }, text);
 }

@@ -1,4 +1,5 @@
 // A release has the shape of Helm's own JSON, so that either program can continue the other's history.
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { textToBase64 } from '../../../lib/base64.ts';
 import { formatNanoTime } from '../../../lib/time.ts';
 import type { Chart, ChartFiles, Metadata, Values } from '../chart/chart.ts';
@@ -71,11 +72,11 @@ export function storedChart(chart: Chart) {
 }
 
 /** The chart's defaults, overridden by the user's values. */
-export function allValues({ chart: { metadata, values }, config }: Release): Values {
+export function allValues({ chart: { metadata, values }, config }: Release, client: KubernetesRelease): Values {
   const files: ChartFiles = new Map();
   const empty = { schema: undefined, templates: files, files, raw: files, subcharts: [], path: undefined };
   const chart = { ...empty, metadata, values: valuesFromJson(values ?? {}) };
-  return computedValues(chart, valuesFromJson(config ?? {}));
+  return computedValues(chart, valuesFromJson(config ?? {}), client);
 }
 
 const MAX_NAME_LENGTH = 53;

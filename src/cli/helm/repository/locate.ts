@@ -30,7 +30,7 @@ export async function locateChart(context: Context, reference: string, options: 
     await updateDependencies(context, found.path);
     found = readChart(context.reader, found.path);
   }
-  const { chart, notes } = withDependencies(found, context.reader);
+  const { chart, notes } = withDependencies(found, context.reader, context.client);
   for (const text of notes) context.err(`${text}\n`);
   for (const text of misreadDefaults(chart)) note(context, text);
   return chart;

@@ -1,3 +1,6 @@
+import { hasFeature } from '../../../api/features.ts';
+import { applyMergePatch } from '../../../api/patch/merge-patch.ts';
+import { applyStrategicPatch } from '../../../api/patch/strategic.ts';
 import { stringifyJson } from '../../../lib/json-int64.ts';
 import {
   applyPatch,
@@ -7,6 +10,7 @@ import {
   withLastApplied,
   withoutNulls,
 } from '../apply-object.ts';
+import { isBuiltIn } from '../built-in.ts';
 import type { Command, Context } from '../command.ts';
 import { ALL_FLAG, CASCADE_FLAG, fieldManagerFlag, FILE_FLAGS, SELECTOR_FLAG } from '../common-flags.ts';
 import { checkCascade, deleteOptions, propagationOf } from '../deletion.ts';
@@ -140,8 +144,8 @@ interface Applied {
 async function applyOne(context: Context, target: Target, dryRun: DryRun): Promise<Applied> {
   const live = await readLive(context, target);
   if (live === undefined) return { object: await createOne(context, target, dryRun), operation: 'created' };
-  // kubectl shows the live object, and compares nothing.
-  if (dryRun === 'client') return { object: live, operation: 'configured' };
+  if (dryRun === 'client' && !hasFeature(context.io.release, 'KubectlApplyDryRunMerge'))
+    return { object: live, operation: 'configured' };
   if (annotationsOf(live)[LAST_APPLIED] === undefined) {
     context.server.warn(
       `resource ${target.resource.plural}/${target.name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.`,
@@ -206,6 +210,13 @@ async function patchOne(context: Context, target: Target, first: Obj, dryRun: Dr
     if (isEmptyPatch(patch)) {
       warn();
       return { object: live, operation: 'unchanged' };
+    }
+    if (dryRun === 'client') {
+      warn();
+      const merged = isBuiltIn(resource)
+        ? applyStrategicPatch(live, patch, resource.kind)
+        : applyMergePatch(live, patch);
+      return { object: merged as Obj, operation: 'configured' };
     }
     const query = {
       dryRun: dryRunQuery(dryRun),

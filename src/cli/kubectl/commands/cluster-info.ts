@@ -1,4 +1,5 @@
-import { VERSION } from '../../../api/version.ts';
+import { KUBECTL_BUILDS } from '../builds.ts';
+import { versionInfo } from '../../../api/version.ts';
 import type { Command, Context } from '../command.ts';
 import { CliError } from '../errors.ts';
 import { dump } from './cluster-info/dump.ts';
@@ -40,8 +41,6 @@ export const version: Command = {
   run: runVersion,
 };
 
-const KUSTOMIZE = 'v5.7.1';
-
 async function runVersion(context: Context): Promise<void> {
   if (context.args.length > 0) throw new CliError(`extra arguments: [${context.args.join(' ')}]`);
   const output = context.flags.string('output');
@@ -52,9 +51,10 @@ async function runVersion(context: Context): Promise<void> {
     minCompatibilityMajor: ___,
     minCompatibilityMinor: ____,
     ...client
-  } = VERSION;
-  const shown: Obj = { clientVersion: client, kustomizeVersion: KUSTOMIZE };
-  if (output === '') context.out(`Client Version: ${client.gitVersion}\nKustomize Version: ${KUSTOMIZE}\n`);
+  } = versionInfo(context.io.release);
+  const { kustomize } = KUBECTL_BUILDS[context.io.release.version];
+  const shown: Obj = { clientVersion: client, kustomizeVersion: kustomize };
+  if (output === '') context.out(`Client Version: ${client.gitVersion}\nKustomize Version: ${kustomize}\n`);
   const server = context.flags.bool('client')
     ? undefined
     : await context.server.json('GET', '/version', { query: { timeout: '32s' } });

@@ -5,7 +5,7 @@ import { execPath, joinStream } from '../attach-stream.ts';
 import type { Command, Context } from '../command.ts';
 import { pathTo } from '../discovery.ts';
 import { CliError, ExitError } from '../errors.ts';
-import { defaultContainer } from '../pod-choice.ts';
+import { chooseContainer } from '../pod-choice.ts';
 import { discoveryOf } from '../selection.ts';
 
 export const cp: Command = {
@@ -75,8 +75,7 @@ async function runIn(
   };
   const resource = await discoveryOf(inner).find('pods');
   const pod = await inner.server.json('GET', pathTo(resource, inner.namespace, name));
-  const wanted = context.flags.string('container');
-  const container = wanted === '' ? defaultContainer(inner, pod) : wanted;
+  const container = chooseContainer(inner, pod);
   const options = { stdin: input !== undefined, tty: false };
   const code = await joinStream(inner, execPath(inner, resource, name, container, command, options), options);
   return { code, output };

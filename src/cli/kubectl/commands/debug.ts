@@ -57,6 +57,13 @@ export const debug: Command = {
       fallback: 'legacy',
       usage: 'legacy, general, baseline, netadmin, restricted or sysadmin.',
     },
+    {
+      name: 'profile',
+      feature: 'KubectlDebugGeneralProfile',
+      type: 'string',
+      fallback: 'general',
+      usage: 'general, baseline, netadmin, restricted or sysadmin.',
+    },
     { name: 'quiet', short: 'q', type: 'bool', fallback: 'false', usage: 'No messages.' },
     { name: 'replace', type: 'bool', fallback: 'false', usage: 'Delete the pod that was copied.' },
     { name: 'same-node', type: 'bool', fallback: 'false', usage: 'The copy goes to the same node.' },
@@ -289,7 +296,7 @@ async function attachWhenStarted(outer: Context, { pod, container }: Session, qu
   if ('terminated' in stateOf(live, container)) return showLog();
   let code = 0;
   try {
-    code = await attachTo(context, resource, name, container);
+    code = await attachTo(context, resource, live ?? {}, container);
   } catch (error) {
     context.err(`warning: couldn't attach to pod/${name}, falling back to streaming logs: ${asError(error).message}\n`);
     return showLog();

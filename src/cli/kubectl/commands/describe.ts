@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import type { Command, Context } from '../command.ts';
 import { ALL_NAMESPACES_FLAG, FILE_FLAGS, SELECTOR_FLAG } from '../common-flags.ts';
 import { eventsAbout } from '../describe/events.ts';
@@ -20,6 +21,13 @@ export const describe: Command = {
     SELECTOR_FLAG,
     ALL_NAMESPACES_FLAG,
     { name: 'show-events', type: 'bool', fallback: 'true', usage: 'Show the events about each object.' },
+    {
+      name: 'show-events',
+      feature: 'KubectlDescribeSingleEvents',
+      type: 'bool',
+      fallback: 'true',
+      usage: 'Show events. Unless you pass it, several objects or a name prefix get none.',
+    },
     { name: 'chunk-size', type: 'int', fallback: '500', usage: 'Objects per request; 0 for all at once.' },
   ],
   run: runDescribe,
@@ -49,10 +57,11 @@ async function runDescribe(context: Context): Promise<void> {
   }
   if (context.args.length === 2 && errors.some((error) => hasReason(error, 'NotFound')))
     return describeMatching(context, targets, errors);
+  const isSingle = found.length === 1 && errors.length + faults.length === 0;
   let shown = 0;
   for (const { target, object } of found) {
     try {
-      const text = await describeOne(context, target, object);
+      const text = await describeOne(context, target, object, isSingle);
       context.out(shown++ === 0 ? text : `\n\n${text}`);
     } catch (error) {
       errors.push(asError(error));
@@ -78,11 +87,13 @@ async function describeMatching(context: Context, targets: readonly Target[], er
   const all = target === undefined || more.length > 0 ? [] : await fetchTarget(context, { ...target, name: '' }, {});
   const found = all.filter((object) => nameOf(object).startsWith(target?.name ?? ''));
   if (target === undefined || found.length === 0) return throwAll(errors);
-  for (const object of found) context.out(`${await describeOne(context, target, object)}\n`);
+  for (const object of found) context.out(`${await describeOne(context, target, object, false)}\n`);
 }
 
-function describeOne(context: Context, target: Target, object: Obj): Promise<string> {
-  const showEvents = context.flags.bool('show-events');
+function describeOne(context: Context, target: Target, object: Obj, isSingle: boolean): Promise<string> {
+  const showEvents = context.flags.changed('show-events')
+    ? context.flags.bool('show-events')
+    : isSingle || !hasFeature(context.io.release, 'KubectlDescribeSingleEvents');
   const events = async (about: Obj): Promise<readonly Obj[] | undefined> =>
     showEvents ? eventsAbout(context, about) : undefined;
   return describerOf(target.resource.group, target.resource.kind).describe(context, object, events);

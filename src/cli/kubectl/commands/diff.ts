@@ -1,3 +1,4 @@
+import { KUBECTL_BUILDS } from '../builds.ts';
 import { diffPatch, isBeingDeleted, isEmptyPatch } from '../apply-object.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { compareStrings } from '../../../lib/order.ts';
@@ -34,6 +35,7 @@ export const diff: Command = {
       usage: 'Take over fields that others own (with --server-side).',
     },
     { name: 'show-managed-fields', type: 'bool', fallback: 'false', usage: 'Keep managedFields in what is compared.' },
+    { name: 'show-secrets', type: 'bool', feature: 'KubectlDiffShowSecrets', usage: 'Do not mask Secret values.' },
     { name: 'concurrency', type: 'int', fallback: '1', usage: 'How many objects to ask for at once.' },
   ],
   // Exit code 1 means differences, higher codes mean errors.
@@ -74,7 +76,7 @@ async function differences(context: Context): Promise<void> {
       logLine(
         context.io,
         'W',
-        'diff.go:758',
+        KUBECTL_BUILDS[context.io.release.version].callers.diff,
         `pruning failed and could not be evaluated err: ${asError(error).message}`,
       );
       return [];
@@ -112,7 +114,7 @@ function show(context: Context, pairs: readonly Pair[]): void {
 }
 
 function textsOf({ flags }: Context, { live, merged }: Pair): [string, string] {
-  const secret = str(merged, 'kind') === 'Secret' && str(merged, 'apiVersion') === 'v1';
+  const secret = !flags.bool('show-secrets') && str(merged, 'kind') === 'Secret' && str(merged, 'apiVersion') === 'v1';
   const [from, to] = secret ? masked(live, merged) : [live, merged];
   const text = (object: Obj | undefined): string =>
     object === undefined ? '' : emitYaml(flags.bool('show-managed-fields') ? object : withoutManagedFields(object));

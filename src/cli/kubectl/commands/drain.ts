@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import { formatDuration } from '../../../lib/duration.ts';
 import { SECOND } from '../../../lib/time.ts';
 import type { Command, Context } from '../command.ts';
@@ -111,7 +112,7 @@ interface Verdicts {
 const FATAL = {
   daemonSet: 'DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
   localStorage: 'Pods with local storage (use --delete-emptydir-data to override)',
-  unmanaged: 'cannot delete Pods that declare no controller (use --force to override)',
+  unmanaged: 'Pods that declare no controller (use --force to override)',
 } as const;
 
 /** Finds the node's pods to evict and the reasons against it. Models kubectl/pkg/drain/filters.go. */
@@ -157,9 +158,10 @@ function judge(context: Context, pod: Obj): Verdict {
   if (local && !finished && !context.flags.bool('delete-emptydir-data'))
     return { remove: false, error: FATAL.localStorage };
   if (owner === undefined && !finished) {
+    const prefix = hasFeature(context.io.release, 'KubectlDrainMessage') ? '' : 'cannot delete ';
     return context.flags.bool('force')
       ? { remove: true, warning: 'deleting Pods that declare no controller' }
-      : { remove: false, error: FATAL.unmanaged };
+      : { remove: false, error: prefix + FATAL.unmanaged };
   }
   return local && !finished ? { remove: true, warning: 'deleting Pods with local storage' } : { remove: true };
 }

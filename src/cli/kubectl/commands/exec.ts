@@ -1,9 +1,9 @@
-import { attachTo, execPath, joinStream } from '../attach-stream.ts';
+import { attachTo, DETACH_KEYS_FLAG, execPath, joinStream } from '../attach-stream.ts';
 import type { Command, Context } from '../command.ts';
 import { FILENAME_FLAG } from '../common-flags.ts';
 import { CliError, ExitError, usageError } from '../errors.ts';
 import { nameOf, str } from '../object.ts';
-import { choosePod, containerNames, defaultContainer } from '../pod-choice.ts';
+import { chooseContainer, choosePod, containerNames } from '../pod-choice.ts';
 import type { Obj } from '../server.ts';
 
 const STREAM_FLAGS = [
@@ -34,8 +34,7 @@ export const exec: Command = {
     const { resource, pod } = await choosePod(context, args[0] ?? '', false);
     refuseFinished(pod, 'exec into a container in');
     const options = { stdin: flags.bool('stdin'), tty: terminalOf(context) };
-    // The server checks whether the pod has this container. attach checks it itself.
-    const container = flags.string('container') || containerOf(context, pod);
+    const container = chooseContainer(context, pod);
     const path = execPath(context, resource, nameOf(pod), container, command, options);
     const code = await joinStream(context, path, options);
     if (code !== 0) throw new ExitError(code);
@@ -48,7 +47,7 @@ export const attach: Command = {
   short: 'Attach to a running container',
   usage: '(POD | TYPE/NAME) -c CONTAINER',
   examples: ['kubectl attach web', 'kubectl attach web -c sidecar -i -t'],
-  flags: STREAM_FLAGS,
+  flags: [...STREAM_FLAGS, DETACH_KEYS_FLAG],
   async run(context) {
     const [word] = context.args;
     if (word === undefined) throw new CliError('at least 1 argument is required for attach');
@@ -63,7 +62,7 @@ export const attach: Command = {
       false,
     );
     refuseFinished(pod, 'attach a container in');
-    const code = await attachTo(context, resource, nameOf(pod), attachable(context, pod));
+    const code = await attachTo(context, resource, pod, attachable(context, pod));
     if (code !== 0) throw new ExitError(code);
   },
 };
@@ -84,8 +83,7 @@ function terminalOf(context: Context): boolean {
 }
 
 function containerOf(context: Context, pod: Obj): string {
-  const wanted = context.flags.string('container');
-  if (wanted === '') return defaultContainer(context, pod, context.flags.bool('quiet'));
+  const wanted = chooseContainer(context, pod);
   if (!containerNames(pod).includes(wanted)) throw new CliError(`container ${wanted} not found in pod ${nameOf(pod)}`);
   return wanted;
 }

@@ -1,4 +1,5 @@
 // Prints the text form from the server's OpenAPI v3 documents. Models kubectl/pkg/explain/v2.
+import { hasFeature } from '../../../api/features.ts';
 import type { Command, Context } from '../command.ts';
 import { CliError, PlainError } from '../errors.ts';
 import type { ApiResource } from '../discovery.ts';
@@ -17,6 +18,13 @@ export const explain: Command = {
   examples: ['kubectl explain pods', 'kubectl explain pods.spec.containers', 'kubectl explain deploy --recursive'],
   flags: [
     { name: 'recursive', type: 'bool', fallback: 'false', usage: 'The fields of fields as well.' },
+    {
+      name: 'recursive',
+      short: 'R',
+      type: 'bool',
+      feature: 'KubectlExplainShorthand',
+      usage: 'Include nested fields.',
+    },
     { name: 'api-version', type: 'string', usage: 'Of this group and version (group/version).' },
     { name: 'output', short: 'o', type: 'string', fallback: 'plaintext', usage: 'plaintext or plaintext-openapiv2.' },
   ],
@@ -108,9 +116,18 @@ class Explanation {
       .join('');
     out('DESCRIPTION:');
     for (const line of wrapped(text || '<empty>')) out(`    ${line}`);
+    this.context.out(this.externalDocs(schema, '', '    ', WIDTH));
     if (Object.keys(this.fieldsOf(schema)).length > 0) out('FIELDS:');
     this.fields(schema, 1, []);
     out('');
+  }
+
+  private externalDocs(schema: Obj, headingIndent: string, indent: string, width: number): string {
+    if (!hasFeature(this.context.io.release, 'KubectlExplainExternalDocs')) return '';
+    const [text, url] = [str(schema, 'externalDocs', 'description'), str(schema, 'externalDocs', 'url')];
+    const lines = [...(text === '' ? [] : wrapped(text, width)), ...(url === '' ? [] : [`URL: ${url}`])];
+    if (lines.length === 0) return '';
+    return `\n${headingIndent}EXTERNAL DOCS:\n${lines.map((line) => `${indent}${line}\n`).join('')}`;
   }
 
   protected find(path: readonly string[]): Obj {
@@ -153,7 +170,8 @@ class Explanation {
       else {
         const text = str(field, 'description');
         const lines = text === '' ? ['<no description>'] : wrapped(text);
-        this.context.out(`${lines.map((line) => `${indent}  ${line}`).join('\n')}\n\n`);
+        const docs = this.externalDocs(field, `${indent}  `, `${indent}    `, WIDTH - indent.length);
+        this.context.out(`${lines.map((line) => `${indent}  ${line}`).join('\n')}\n${docs}\n`);
       }
     }
   }

@@ -21,7 +21,7 @@ import { explain } from './explain.ts';
 import { expose } from './expose.ts';
 import { get } from './get.ts';
 import { kustomize } from './kustomize.ts';
-import { alpha } from './alpha.ts';
+import { alpha, emptyAlpha, kuberc } from './kuberc.ts';
 import { annotate, label } from './label.ts';
 import { completion, plugin } from './local.ts';
 import { logs } from './logs.ts';
@@ -41,6 +41,7 @@ import { wait } from './wait.ts';
 /** Every verb, sorted by name. */
 export const COMMANDS: readonly Command[] = [
   alpha,
+  emptyAlpha,
   annotate,
   apiResources,
   apiVersions,
@@ -66,6 +67,7 @@ export const COMMANDS: readonly Command[] = [
   explain,
   expose,
   get,
+  kuberc,
   kustomize,
   label,
   logs,

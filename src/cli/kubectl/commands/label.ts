@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import { labelValue } from '../../../api/names.ts';
 import { compareStrings } from '../../../lib/order.ts';
 import type { Command, Context } from '../command.ts';
@@ -104,10 +105,19 @@ async function runLabel(context: Context): Promise<void> {
     for (const key of remove) if (before[key] === undefined) context.out(`label ${goQuote(key)} not found.\n`);
     const after = changed(before, set, remove);
     const next = withVersion(context, withValue(object, ['metadata', 'labels'], after));
+    if (hasFeature(context.io.release, 'KubectlLabelModified'))
+      return { object: next, operation: labelOperation(before, after) };
     const [old, fresh] = [compactJson(object), compactJson(next)];
     const shorter = !context.flags.bool('overwrite') && fresh.length < old.length;
     return { object: next, operation: old === fresh ? 'not labeled' : shorter ? 'unlabeled' : 'labeled' };
   });
+}
+
+function labelOperation(before: Obj, after: Obj): string {
+  const adds = Object.keys(after).some((key) => before[key] !== after[key]);
+  const removes = Object.keys(before).some((key) => !Object.hasOwn(after, key));
+  if (adds) return removes ? 'modified' : 'labeled';
+  return removes ? 'unlabeled' : 'not labeled';
 }
 
 async function runAnnotate(context: Context): Promise<void> {

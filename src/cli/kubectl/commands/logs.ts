@@ -1,14 +1,15 @@
+import { hasFeature } from '../../../api/features.ts';
 import { parseDuration } from '../../../lib/duration.ts';
 import { parseTime, SECOND } from '../../../lib/time.ts';
 import type { Command, Context } from '../command.ts';
 import { SELECTOR_FLAG } from '../common-flags.ts';
 import { pathTo } from '../discovery.ts';
 import type { ApiResource } from '../discovery.ts';
-import { asError, CliError, hasReason, usageError } from '../errors.ts';
+import { asError, CliError, hasReason, StatusError, usageError } from '../errors.ts';
 import { streamLog } from '../log-stream.ts';
 import { namedObject } from '../named-object.ts';
 import { list, nameOf, namespaceOf } from '../object.ts';
-import { choosePod, containerNames, defaultContainer, selectorOf } from '../pod-choice.ts';
+import { checkContainer, choosePod, containerNames, defaultContainer, selectorOf } from '../pod-choice.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import { discoveryOf } from '../selection.ts';
 import type { Obj } from '../server.ts';
@@ -153,6 +154,7 @@ async function selectedSources(context: Context, selector: string, container: st
 function containersOf(context: Context, pod: Obj, wanted: string): string[] {
   if (context.flags.bool('all-containers')) return containerNames(pod);
   if (wanted === '') return [defaultContainer(context, pod)];
+  checkContainer(context, pod, wanted);
   if (!containerNames(pod).includes(wanted))
     throw new CliError(`container ${wanted} is not valid for pod ${nameOf(pod)}`);
   return [wanted];
@@ -179,14 +181,32 @@ async function printSource(context: Context, source: LogSource): Promise<void> {
   const prefix = context.flags.bool('prefix') || allPods ? `[pod/${nameOf(source.pod)}/${source.container}] ` : '';
   const namespace = namespaceOf(source.pod) || context.namespace;
   const path = pathTo(source.resource, namespace, nameOf(source.pod), 'log');
-  const done = streamLog(
-    context,
-    path,
-    queryOf(context, source.container),
-    linePrefixer(prefix, (text) => context.out(text)),
-  );
-  if (!context.flags.bool('ignore-errors')) return done;
-  return done.catch((error: unknown) => context.err(`error: ${asError(error).message}\n`));
+  const stream = (): Promise<void> =>
+    streamLog(
+      context,
+      path,
+      queryOf(context, source.container),
+      linePrefixer(prefix, (text) => context.out(text)),
+    );
+  if (context.flags.bool('ignore-errors'))
+    return stream().catch((error: unknown) => context.err(`error: ${asError(error).message}\n`));
+  const retries = context.flags.bool('follow') && hasFeature(context.io.release, 'KubectlLogsRetry');
+  return retries ? retryRejected(context, stream) : stream();
+}
+
+/** Retries while the server rejects the request, as it does until the container starts. */
+async function retryRejected(context: Context, stream: () => Promise<void>): Promise<void> {
+  const deadline = context.io.now() + context.flags.duration('pod-running-timeout');
+  while (context.io.now() < deadline) {
+    try {
+      return await stream();
+    } catch (error) {
+      context.err(`${asError(error).message}\n`);
+      if (!(error instanceof StatusError)) throw error;
+    }
+    await context.io.sleep(SECOND);
+  }
+  throw new CliError('context deadline exceeded');
 }
 
 function linePrefixer(prefix: string, out: (text: string) => void): (text: string) => void {

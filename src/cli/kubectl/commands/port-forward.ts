@@ -1,3 +1,4 @@
+import { KUBECTL_BUILDS } from '../builds.ts';
 import type { Command, Context } from '../command.ts';
 import { anyPort, bind } from '../bind.ts';
 import { pathTo } from '../discovery.ts';
@@ -197,7 +198,8 @@ function joined(
     if (over) return;
     over = true;
     const error = `an error occurred forwarding ${local} -> ${remote}: ${text}`;
-    context.err(klogLine('E', context.io.now(), 1, 'portforward.go:424', `"Unhandled Error" err=${goQuote(error)}`));
+    const { callers } = KUBECTL_BUILDS[context.io.release.version];
+    context.err(klogLine('E', context.io.now(), 1, callers.portForward, `"Unhandled Error" err=${goQuote(error)}`));
     near.close();
     lost();
   };

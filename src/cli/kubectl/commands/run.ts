@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import type { Command, Context } from '../command.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, operationText } from '../dry-run.ts';
 import { asError, CliError, PlainError, usageError } from '../errors.ts';
@@ -7,7 +8,7 @@ import { FOREVER, waitFor } from '../wait-for.ts';
 import type { ApiResource } from '../discovery.ts';
 import { CASCADE_FLAG, fieldManagerFlag, FILE_FLAGS } from '../common-flags.ts';
 import { checkCascade, deleteOptions, propagationOf } from '../deletion.ts';
-import { attachTo, waitRunning } from '../attach-stream.ts';
+import { attachTo, DETACH_KEYS_FLAG, waitRunning } from '../attach-stream.ts';
 import { withLastAppliedAsMade } from '../apply-object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { OVERRIDE_FLAGS, overridden } from '../overrides.ts';
@@ -40,6 +41,7 @@ export const run: Command = {
     { name: 'restart', type: 'string', fallback: 'Always', usage: 'Always, OnFailure or Never.' },
     { name: 'command', type: 'bool', fallback: 'false', usage: 'Arguments replace the command of the image.' },
     ...OVERRIDE_FLAGS,
+    DETACH_KEYS_FLAG,
     { name: 'privileged', type: 'bool', fallback: 'false', usage: 'Run with all privileges.' },
     { name: 'stdin', short: 'i', type: 'bool', fallback: 'false', usage: 'Keep standard input open.' },
     { name: 'tty', short: 't', type: 'bool', fallback: 'false', usage: 'Give it a terminal.' },
@@ -196,14 +198,21 @@ async function makeOne(context: Context, plural: string, object: Obj): Promise<O
 
 /** Attaches to the container, or prints its log if it has ended. */
 async function followContainer(context: Context, resource: ApiResource, name: string): Promise<void> {
-  const log = (): Promise<void> =>
-    streamLog(context, pathTo(resource, context.namespace, name, 'log'), { container: name, follow: 'true' }, (text) =>
-      context.out(text),
+  const log = (follow = true): Promise<void> =>
+    streamLog(
+      context,
+      pathTo(resource, context.namespace, name, 'log'),
+      { container: name, follow: follow ? 'true' : undefined },
+      (text) => context.out(text),
     );
   const live = await context.server.json('GET', pathTo(resource, context.namespace, name));
   if (['Succeeded', 'Failed'].includes(str(live, 'status', 'phase'))) return log();
+  if (hasFeature(context.io.release, 'KubectlAttachSession'))
+    await log(false).catch((error: unknown) =>
+      context.err(`warning: couldn't fetch pre-attach logs: ${asError(error).message}\n`),
+    );
   try {
-    await attachTo(context, resource, name, name);
+    await attachTo(context, resource, live, name);
   } catch (error) {
     context.err(`warning: couldn't attach to pod/${name}, falling back to streaming logs: ${asError(error).message}\n`);
     await log();

@@ -1,10 +1,11 @@
+import { hasFeature } from '../../../api/features.ts';
 import { SECOND } from '../../../lib/time.ts';
 import type { Command, Context } from '../command.ts';
 import { pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, operationText } from '../dry-run.ts';
 import { CliError } from '../errors.ts';
 import { ALL_FLAG, FILE_FLAGS, SELECTOR_FLAG } from '../common-flags.ts';
-import { num, str } from '../object.ts';
+import { num, str, withValue } from '../object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { RECORD_FLAG, recordCause } from '../record.ts';
 import { select, visit, type SelectionOptions } from '../selection.ts';
@@ -45,20 +46,24 @@ async function runScale(context: Context): Promise<void> {
   const dryRun = dryRunOf(context);
   const count = await visit(context, targets, options, async (object, target) => {
     const path = pathTo(target.resource, target.namespace, target.name, 'scale');
+    let size = replicas;
     if (dryRun !== 'client') {
       await checkCurrent(context, path);
       const body = { spec: { replicas } };
-      await context.server.json('PATCH', path, {
+      const scaled = await context.server.json('PATCH', path, {
         query: { dryRun: dryRunQuery(dryRun) },
         body,
         contentType: 'application/merge-patch+json',
       });
+      size = num(scaled, 'spec', 'replicas') ?? 0;
       await recordCause(context, target);
     }
     if (dryRun === 'none' && context.flags.duration('timeout') > 0)
       await waitForSize(context, path, target.name, replicas);
     const report = reporter(context, operationText('scaled', dryRun));
-    report.print(object);
+    const showsSize =
+      hasFeature(context.io.release, 'KubectlScaleOutput') && ['', 'apps'].includes(target.resource.group);
+    report.print(showsSize ? withValue(object, ['spec', 'replicas'], size) : object);
     report.flush();
   });
   if (count === 0) throw new CliError('no objects passed to scale');

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { Command, Context } from '../command.ts';
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FILENAME_FLAG, RECURSIVE_FLAG, SELECTOR_FLAGS } from '../common-flags.ts';
@@ -30,6 +31,12 @@ export const wait: Command = {
     ALL_FLAG,
     ALL_NAMESPACES_FLAG,
     { name: 'for', type: 'string', usage: 'create, delete, condition=name[=value], or jsonpath={path}[=value].' },
+    {
+      name: 'for',
+      feature: 'KubectlWaitConditions',
+      type: 'array',
+      usage: 'create, delete, condition=name[=value], or jsonpath={path}[=value]. Repeat it to wait for several.',
+    },
     { name: 'timeout', type: 'duration', fallback: '30s', usage: 'How long to wait; negative: a week.' },
     ...OUTPUT_FLAGS,
     { name: 'local', type: 'bool', fallback: 'false', usage: 'Look at the given manifest only.' },
@@ -41,7 +48,11 @@ type Condition =
   { readonly kind: 'delete' | 'create' } | { readonly kind: 'check'; readonly met: (object: Obj) => boolean };
 
 async function runWait(context: Context): Promise<void> {
-  const condition = conditionOf(context.flags.string('for'));
+  const given = hasFeature(context.io.release, 'KubectlWaitConditions')
+    ? context.flags.list('for')
+    : [context.flags.string('for')];
+  if (given.length === 0) throw new CliError('unrecognized condition: []');
+  const conditions = given.map(conditionOf);
   const options: SelectionOptions = {
     files: true,
     selector: context.flags.string('selector'),
@@ -51,7 +62,7 @@ async function runWait(context: Context): Promise<void> {
   };
   const timeout = context.flags.duration('timeout') < 0 ? FOREVER : context.flags.duration('timeout');
   const targets = await select(context, options);
-  await waitAll(context, targets, options, condition, timeout);
+  await waitAll(context, targets, options, conditions, timeout);
 }
 
 function conditionOf(text: string): Condition {
@@ -111,7 +122,7 @@ async function waitAll(
   context: Context,
   targets: readonly Target[],
   options: SelectionOptions,
-  condition: Condition,
+  conditions: readonly Condition[],
   timeout: Micros,
 ): Promise<void> {
   const deadline = context.io.now() + timeout;
@@ -123,23 +134,25 @@ async function waitAll(
       errors.push(asError(error));
     }
   };
+  const kinds = new Set(conditions.map(({ kind }) => kind));
   let visited = 0;
   // All objects share one time-out. After it, kubectl checks no further object.
   let over = false;
   for (const target of targets) {
     await attempt(async () => {
-      for (const object of await objectsFor(context, target, options, condition, deadline)) {
+      for (const object of await objectsFor(context, target, options, kinds, deadline)) {
         visited++;
         await attempt(async () => {
           if (over) throw timedOut(object.target);
-          await waitOne(context, object, condition, timeout === 0 ? 0 : Math.max(1, deadline - context.io.now()));
+          for (const condition of conditions)
+            await waitOne(context, object, condition, timeout === 0 ? 0 : Math.max(1, deadline - context.io.now()));
         });
         over ||= errors.length > 0 && context.io.now() >= deadline;
       }
     });
   }
   throwAll(errors);
-  if (visited === 0 && condition.kind !== 'delete') throw new CliError('no matching resources found');
+  if (visited === 0 && !kinds.has('delete')) throw new CliError('no matching resources found');
 }
 
 interface Waited {
@@ -151,18 +164,19 @@ async function objectsFor(
   context: Context,
   target: Target,
   options: SelectionOptions,
-  condition: Condition,
+  kinds: ReadonlySet<Condition['kind']>,
   deadline: number,
 ): Promise<Waited[]> {
-  if (condition.kind === 'create') return waitCreated(context, target, options, deadline);
   try {
-    const objects = await fetchTarget(context, target, options);
+    const objects = await (kinds.has('create')
+      ? waitCreated(context, target, options, deadline)
+      : fetchTarget(context, target, options));
     return objects.map((object) => ({
       object,
       target: { ...target, name: nameOf(object), namespace: target.resource.namespaced ? namespaceOf(object) : '' },
     }));
   } catch (error) {
-    if (condition.kind === 'delete' && hasReason(error, 'NotFound')) return [];
+    if (kinds.has('delete') && hasReason(error, 'NotFound')) return [];
     throw error;
   }
 }
@@ -174,11 +188,11 @@ async function waitCreated(
   target: Target,
   options: SelectionOptions,
   deadline: number,
-): Promise<Waited[]> {
+): Promise<Obj[]> {
   for (;;) {
     try {
       const objects = await fetchTarget(context, target, options);
-      if (objects.length > 0) return objects.map((object) => ({ object, target }));
+      if (objects.length > 0) return objects;
     } catch (error) {
       if (!hasReason(error, 'NotFound')) throw error;
     }

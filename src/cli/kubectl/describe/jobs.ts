@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import { humanDuration } from '../../../lib/duration.ts';
 import { parseTime } from '../../../lib/time.ts';
 import { at, bool, list, nameOf, namespaceOf, num, record, str } from '../object.ts';
@@ -62,6 +63,8 @@ export const cronJob: Describer = {
     writer.line(LEVEL_0, 'Schedule:', str(spec, 'schedule'));
     writer.line(LEVEL_0, 'Concurrency Policy:', str(spec, 'concurrencyPolicy'));
     writer.line(LEVEL_0, 'Suspend:', bool(spec, 'suspend') ? 'True' : 'False');
+    if (hasFeature(context.io.release, 'KubectlDescribeFields'))
+      writer.line(LEVEL_0, 'Time Zone:', str(spec, 'timeZone') || '<unset>');
     writer.line(LEVEL_0, 'Successful Job History Limit:', countText(spec, 'successfulJobsHistoryLimit'));
     writer.line(LEVEL_0, 'Failed Job History Limit:', countText(spec, 'failedJobsHistoryLimit'));
     writer.line(LEVEL_0, 'Starting Deadline Seconds:', countText(spec, 'startingDeadlineSeconds', 's'));

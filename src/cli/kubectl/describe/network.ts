@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import { at, bool, list, nameOf, namespaceOf, num, record, str, stringMap, strings } from '../object.ts';
 import type { Context } from '../command.ts';
 import type { Obj } from '../server.ts';
@@ -18,7 +19,7 @@ export const service: Describer = {
     writer.line(LEVEL_0, 'Selector:', selector === '' ? '<none>' : selector);
     writer.line(LEVEL_0, 'Type:', str(spec, 'type'));
     writeAddresses(writer, object);
-    for (const port of list(spec, 'ports')) writePort(writer, port, slices);
+    for (const port of list(spec, 'ports')) writePort(writer, context, port, slices);
     writer.line(LEVEL_0, 'Session Affinity:', str(spec, 'sessionAffinity'));
     if (str(spec, 'externalTrafficPolicy') !== '')
       writer.line(LEVEL_0, 'External Traffic Policy:', str(spec, 'externalTrafficPolicy'));
@@ -55,11 +56,13 @@ function writeAddresses(writer: DescribeWriter, object: Obj): void {
   if (ingress.length > 0) writer.line(LEVEL_0, 'LoadBalancer Ingress:', ingress.join(', '));
 }
 
-function writePort(writer: DescribeWriter, port: Obj, slices: readonly Obj[]): void {
+function writePort(writer: DescribeWriter, context: Context, port: Obj, slices: readonly Obj[]): void {
   const name = str(port, 'name') === '' ? '<unset>' : str(port, 'name');
   const protocol = str(port, 'protocol');
   writer.line(LEVEL_0, 'Port:', name, `${str(port, 'port')}/${protocol}`);
   writer.line(LEVEL_0, 'TargetPort:', `${str(port, 'targetPort')}/${protocol}`);
+  if (hasFeature(context.io.release, 'KubectlDescribeFields') && str(port, 'appProtocol') !== '')
+    writer.line(LEVEL_0, 'AppProtocol:', str(port, 'appProtocol'));
   if ((num(port, 'nodePort') ?? 0) !== 0)
     writer.line(LEVEL_0, 'NodePort:', name, `${str(port, 'nodePort')}/${protocol}`);
   writer.line(LEVEL_0, 'Endpoints:', endpointsText(slices, str(port, 'name')));

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import {
   addAmounts,
   formatQuantity,
@@ -35,7 +36,7 @@ export const node: Describer = {
     const writer = new DescribeWriter();
     writeHead(writer, object);
     await writeLease(writer, context, object);
-    writeStatus(writer, object);
+    await writeStatus(writer, context, object);
     await writePods(writer, context, object);
     const own = await events(object);
     const byName = await events({ ...object, metadata: { ...record(object, 'metadata'), uid: nameOf(object) } });
@@ -86,7 +87,7 @@ async function writeLease(writer: DescribeWriter, context: Context, object: Obj)
   writer.line(LEVEL_1, 'RenewTime:', timeText(str(lease, 'spec', 'renewTime')));
 }
 
-function writeStatus(writer: DescribeWriter, object: Obj): void {
+async function writeStatus(writer: DescribeWriter, context: Context, object: Obj): Promise<void> {
   const status = record(object, 'status');
   const conditions = list(status, 'conditions');
   if (conditions.length > 0) {
@@ -113,11 +114,37 @@ function writeStatus(writer: DescribeWriter, object: Obj): void {
     for (const name of Object.keys(amounts).sort())
       writer.line(LEVEL_1, `${name}:`, canonicalQuantity(str(amounts, name)));
   }
+  const hasNewFields = hasFeature(context.io.release, 'KubectlDescribeFields');
+  if (hasNewFields) await writeResourceSlices(writer, context, nameOf(object));
   writeSystem(writer, record(status, 'nodeInfo'));
+  if (!hasNewFields) writer.line(LEVEL_1, 'Kube-Proxy Version:', str(status, 'nodeInfo', 'kubeProxyVersion'));
   if (str(object, 'spec', 'podCIDR') !== '') writer.line(LEVEL_0, 'PodCIDR:', str(object, 'spec', 'podCIDR'));
   if (strings(object, 'spec', 'podCIDRs').length > 0)
     writer.line(LEVEL_0, 'PodCIDRs:', strings(object, 'spec', 'podCIDRs').join(','));
   if (str(object, 'spec', 'providerID') !== '') writer.line(LEVEL_0, 'ProviderID:', str(object, 'spec', 'providerID'));
+}
+
+const MAX_POOLS = 10;
+
+async function writeResourceSlices(writer: DescribeWriter, context: Context, nodeName: string): Promise<void> {
+  const query = { fieldSelector: `spec.nodeName=${nodeName}` };
+  // Like upstream, omit the section if the user may not list ResourceSlices.
+  const response = await context.server
+    .json('GET', '/apis/resource.k8s.io/v1/resourceslices', { query })
+    .catch(() => undefined);
+  const slices = list(response, 'items');
+  const poolOf = (slice: Obj): string => `${str(slice, 'spec', 'driver')}\t${str(slice, 'spec', 'pool', 'name')}`;
+  const pools = [...new Set(slices.map(poolOf))].sort();
+  if (pools.length === 0) return;
+  writer.write(LEVEL_0, 'Node-Local ResourceSlices:\n');
+  writer.write(LEVEL_1, 'Driver\tPool\tSlices\tDevices\n');
+  writer.write(LEVEL_1, '------\t----\t------\t-------\n');
+  for (const pool of pools.slice(0, MAX_POOLS)) {
+    const members = slices.filter((slice) => poolOf(slice) === pool);
+    const devices = members.flatMap((slice) => list(slice, 'spec', 'devices'));
+    writer.write(LEVEL_1, `${pool}\t${members.length}\t${devices.length}\n`);
+  }
+  if (pools.length > MAX_POOLS) writer.write(LEVEL_1, `...and ${pools.length - MAX_POOLS} more pools\n`);
 }
 
 const ZERO_TIME = 'Mon, 01 Jan 0001 00:00:00 +0000';
@@ -132,7 +159,6 @@ const SYSTEM_INFO = [
   ['Architecture', 'architecture'],
   ['Container Runtime Version', 'containerRuntimeVersion'],
   ['Kubelet Version', 'kubeletVersion'],
-  ['Kube-Proxy Version', 'kubeProxyVersion'],
 ] as const;
 
 function writeSystem(writer: DescribeWriter, info: Obj): void {
@@ -165,10 +191,13 @@ async function writePods(writer: DescribeWriter, context: Context, object: Obj):
   writer.write(LEVEL_1, '---------\t----\t\t------------\t----------\t---------------\t-------------\t---\n');
   const sums: Sums = { requests: new Map(), limits: new Map() };
   for (const each of pods) {
-    const spec = heldSpec(each as unknown as Pod);
+    const pod = each as unknown as Pod;
+    const spec = heldSpec(pod);
     const [requests, limits] = [podRequestAmounts(spec), podLimitAmounts(spec)];
-    addAll(sums.requests, requests);
-    addAll(sums.limits, limits);
+    // During a resize, newer clients sum the desired resources rather than those in the rows.
+    const summed = hasFeature(context.io.release, 'KubectlDescribeFields') ? (pod.spec ?? spec) : spec;
+    addAll(sums.requests, podRequestAmounts(summed));
+    addAll(sums.limits, podLimitAmounts(summed));
     const cell = (from: ReadonlyMap<string, Amount>, name: string): string =>
       share(from.get(name) ?? ZERO, allocatable(name), name);
     const cells = [cell(requests, 'cpu'), cell(limits, 'cpu'), cell(requests, 'memory'), cell(limits, 'memory')];

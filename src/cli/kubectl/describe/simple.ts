@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../api/features.ts';
 import { base64ToText, decodeBase64 } from '../../../lib/base64.ts';
 import { isObject } from '../../../lib/json.ts';
 import { goValue } from '../../../lib/go-value.ts';
@@ -140,7 +141,7 @@ export const generic: Describer = {
   async describe(context, object, events) {
     const writer = new DescribeWriter();
     writeHead(writer, object);
-    writeContent(writer, 0, object, '');
+    writeContent(writer, 0, object, '', hasFeature(context.io.release, 'KubectlDescribeFields'));
     writeEvents(context, writer, await events(object));
     return writer.finish();
   },
@@ -151,32 +152,36 @@ function writeContent(
   level: number,
   content: Readonly<Record<string, unknown>>,
   prefix: string,
+  keepsAcronyms: boolean,
 ): void {
   for (const field of Object.keys(content).sort()) {
     const path = `${prefix}.${field}`;
     if (OMITTED.has(path)) continue;
     const value = content[field];
+    const label = labelFor(field, keepsAcronyms);
     if (isObject(value)) {
-      writer.write(level, `${labelFor(field)}:\n`);
-      writeContent(writer, level + 1, value, path);
+      writer.write(level, `${label}:\n`);
+      writeContent(writer, level + 1, value, path, keepsAcronyms);
     } else if (Array.isArray(value)) {
-      writer.write(level, `${labelFor(field)}:\n`);
+      writer.write(level, `${label}:\n`);
       for (const each of value) {
-        if (isObject(each)) writeContent(writer, level + 1, each, path);
+        if (isObject(each)) writeContent(writer, level + 1, each, path, keepsAcronyms);
         else writer.write(level + 1, `${goValue(each)}\n`);
       }
-    } else writer.line(level, `${labelFor(field)}:`, goValue(value));
+    } else writer.line(level, `${label}:`, goValue(value));
   }
 }
 
 const ACRONYMS = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
 
-function labelFor(field: string): string {
+function labelFor(field: string, keepsAcronyms: boolean): string {
   if (field === '' || /[^A-Za-z-]/.test(field)) return field;
-  const parts = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g) ?? [field];
-  return parts
-    .map((part) =>
-      ACRONYMS.has(part.toUpperCase()) ? part.toUpperCase() : part[0]?.toUpperCase() + part.slice(1).toLowerCase(),
-    )
+  // A kept acronym stays joined to the next word, as in "Pod CIDRs".
+  const words = keepsAcronyms ? /[A-Z]{3,}[a-z]+|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g : /[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g;
+  return (field.match(words) ?? [field])
+    .map((word) => {
+      if (ACRONYMS.has(word.toUpperCase())) return word.toUpperCase();
+      return word.charAt(0).toUpperCase() + (keepsAcronyms ? word.slice(1) : word.slice(1).toLowerCase());
+    })
     .join(' ');
 }

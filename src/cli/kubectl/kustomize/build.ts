@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { loadRegexps } from '../../../lib/late-regexp.ts';
 import { isObject } from '../../../lib/json.ts';
 import { compareStrings } from '../../../lib/order.ts';
@@ -43,7 +44,7 @@ export async function buildKustomization(io: KustomizeIo, directory: string, res
         ? notDirectory(directory, root)
         : new CliError(`must build at directory: '${directory}': file is not directory`);
     const built = nothingBuilt();
-    new Builder(sources, restricted, io.skipGenerator).build(root, built);
+    new Builder(sources, restricted, io).build(root, built);
     return built;
   });
   for (const resource of resources.filter(({ needsHash }) => needsHash)) {
@@ -115,8 +116,10 @@ class Builder {
   private readonly sources: Sources;
   private readonly restricted: boolean;
   private readonly skipGenerator: KustomizeIo['skipGenerator'];
+  private readonly release: KubernetesRelease;
 
-  constructor(sources: Sources, restricted: boolean, skipGenerator: KustomizeIo['skipGenerator']) {
+  constructor(sources: Sources, restricted: boolean, { skipGenerator, release }: KustomizeIo) {
+    this.release = release;
     this.sources = sources;
     this.restricted = restricted;
     this.skipGenerator = skipGenerator;
@@ -138,7 +141,7 @@ class Builder {
     for (const each of list(kustomization, 'secretGenerator')) generate(resources, 'Secret', each, options, read);
     for (const each of this.plugins(directory, strings(kustomization, 'generators'))) {
       if (this.skipGenerator && !isSimulatedPlugin(each)) this.skipGenerator(directory, each);
-      else runPlugin(resources, each, read);
+      else runPlugin(resources, each, read, this.release);
     }
     for (const path of strings(kustomization, 'components')) this.build(this.sources.locate(directory, path), built);
     for (const each of strings(kustomization, 'patchesStrategicMerge'))
@@ -147,9 +150,9 @@ class Builder {
     transform(resources, kustomization, [...NAMESPACE_FIELDS, ...built.namespaceFields]);
     this.patch(directory, list(kustomization, 'patchesJson6902'), resources);
     setCountsAndImages(resources, kustomization);
-    replaceValues(resources, list(kustomization, 'replacements'), read);
+    replaceValues(resources, list(kustomization, 'replacements'), read, this.release);
     for (const each of this.plugins(directory, strings(kustomization, 'transformers')))
-      runPlugin(resources, each, read);
+      runPlugin(resources, each, read, this.release);
     this.open.pop();
   }
 

@@ -52,7 +52,7 @@ function targetOf(resources: readonly Resource[], patch: Obj): Resource {
   );
 }
 
-function fitsWhole(wanted: string, ...values: readonly string[]): boolean {
+export function fitsWhole(wanted: string, ...values: readonly string[]): boolean {
   if (wanted === '') return true;
   const pattern = lateRegexpOf(`^(?:${wanted})$`);
   if (pattern === undefined) throw new CliError(`error parsing regexp: \`${wanted}\``);

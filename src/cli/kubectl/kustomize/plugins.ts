@@ -1,3 +1,4 @@
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { isObject } from '../../../lib/json.ts';
 import { CliError } from '../errors.ts';
 import { at, bool, list, record, str, stringMap, strings } from '../object.ts';
@@ -10,7 +11,7 @@ import { replaceValues } from './replacements.ts';
 import { idOf, kindOf, type Resource } from './resource.ts';
 import { addAffix, addPairs, setCountsAndImages } from './transformers.ts';
 
-type Plugin = (resources: Resource[], config: Obj, read: ReadFile) => void;
+type Plugin = (resources: Resource[], config: Obj, read: ReadFile, release: KubernetesRelease) => void;
 
 const generator =
   (kind: 'ConfigMap' | 'Secret'): Plugin =>
@@ -54,7 +55,8 @@ const PLUGINS: Readonly<Record<string, Plugin>> = {
   PatchTransformer: patch,
   PrefixSuffixTransformer: affixes,
   PrefixTransformer: affixes,
-  ReplacementTransformer: (resources, config, read) => replaceValues(resources, list(config, 'replacements'), read),
+  ReplacementTransformer: (resources, config, read, release) =>
+    replaceValues(resources, list(config, 'replacements'), read, release),
   ReplicaCountTransformer: (resources, config) =>
     setCountsAndImages(resources, { replicas: [record(config, 'replica')] }),
   SecretGenerator: generator('Secret'),
@@ -65,8 +67,8 @@ export const isSimulatedPlugin = (config: Obj): boolean =>
   str(config, 'apiVersion') === 'builtin' && Object.hasOwn(PLUGINS, kindOf(config));
 
 /** Runs an entry of `generators` or `transformers`. Models api/internal/builtins. */
-export function runPlugin(resources: Resource[], config: Obj, read: ReadFile): void {
+export function runPlugin(resources: Resource[], config: Obj, read: ReadFile, release: KubernetesRelease): void {
   const plugin = isSimulatedPlugin(config) ? PLUGINS[kindOf(config)] : undefined;
   if (plugin === undefined) throw new CliError(`Kubarium does not simulate the kustomize plugin ${idOf(config)}`);
-  plugin(resources, config, read);
+  plugin(resources, config, read, release);
 }

@@ -1,3 +1,5 @@
+import { hasFeature } from '../../../api/features.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { isObject } from '../../../lib/json.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { CliError } from '../errors.ts';
@@ -6,11 +8,17 @@ import { at, bool, list, num, record, str, strings } from '../object.ts';
 import type { Obj } from '../server.ts';
 import { isOfKind, kindSelectorOf } from './field-spec.ts';
 import type { ReadFile } from './generators.ts';
-import { hasSelectedMetadata } from './patches.ts';
+import { fitsWhole, hasSelectedMetadata } from './patches.ts';
 import { allIds, type Resource } from './resource.ts';
 
 /** Copies values from one resource into others. Models api/filters/replacement. */
-export function replaceValues(resources: readonly Resource[], replacements: readonly Obj[], read: ReadFile): void {
+export function replaceValues(
+  resources: readonly Resource[],
+  replacements: readonly Obj[],
+  read: ReadFile,
+  release: KubernetesRelease,
+): void {
+  const isTarget = hasFeature(release, 'KustomizeReplacementPatterns') ? matchesPatterns : isSelected;
   const inFile = (path: string): Obj[] =>
     parseManifest(path, read(path)).flatMap(({ value }) => (Array.isArray(value) ? list(value) : [record(value)]));
   for (const replacement of replacements.flatMap((each) => (str(each, 'path') ? inFile(str(each, 'path')) : each))) {
@@ -26,16 +34,24 @@ export function replaceValues(resources: readonly Resource[], replacements: read
     const value = part(whole, record(source, 'options'));
     for (const target of list(replacement, 'targets'))
       for (const resource of resources) {
-        const rejected = list(target, 'reject').some((each) => isSelected(resource, each));
-        if (!isSelected(resource, record(target, 'select')) || rejected) continue;
+        const rejected = list(target, 'reject').some((each) => isTarget(resource, each));
+        if (!isTarget(resource, record(target, 'select')) || rejected) continue;
         const paths = strings(target, 'fieldPaths');
         for (const each of paths.length === 0 ? ['metadata.name'] : paths)
-          resource.object = put(resource.object, fieldsOf(each), value, record(target, 'options')) as Obj;
+          resource.object = put(resource.object, fieldsOf(each), value, record(target, 'options'), release) as Obj;
       }
   }
 }
 
-/** Selectors of replacements match exactly: the resource's present id or an earlier one. */
+function matchesPatterns(resource: Resource, selector: Obj): boolean {
+  const fields = ['group', 'version', 'kind', 'name', 'namespace'] as const;
+  return (
+    hasSelectedMetadata(resource.object, selector) &&
+    allIds(resource).some((id) => fields.every((field) => fitsWhole(str(selector, field), id[field])))
+  );
+}
+
+/** Matches exactly: the resource's present id or an earlier one. */
 function isSelected(resource: Resource, selector: Obj): boolean {
   const fits = (field: string, value: string): boolean => ['', value].includes(str(selector, field));
   return (
@@ -60,7 +76,7 @@ function part(value: Json, options: Obj): Json {
   return delimiter === '' ? value : (String(value).split(delimiter)[num(options, 'index') ?? 0] ?? '');
 }
 
-function put(into: Json, path: readonly string[], value: Json, options: Obj): Json {
+function put(into: Json, path: readonly string[], value: Json, options: Obj, release: KubernetesRelease): Json {
   const [first, ...rest] = path;
   if (first === undefined) return placed(into, value, options);
   const chosen = /^\[([^=]+)=(.*)\]$/.exec(first);
@@ -68,12 +84,17 @@ function put(into: Json, path: readonly string[], value: Json, options: Obj): Js
     return into.map((item: Json, index) => {
       const here =
         chosen === null ? first === '*' || first === String(index) : str(item, chosen[1] ?? '') === chosen[2];
-      return here ? put(item, rest, value, options) : item;
+      return here ? put(item, rest, value, options, release) : item;
     });
+  if (typeof into === 'string' && hasFeature(release, 'KustomizeStructuredReplacements'))
+    throw new CliError(`Kubarium does not simulate replacements inside a string of JSON or YAML: ${path.join('.')}`);
   if (!isObject(into)) return into;
   const inner = (into as JsonObject)[first];
   if (inner === undefined && !bool(options, 'create')) return into;
-  return { ...(into as JsonObject), [first]: put(inner ?? (rest.length === 0 ? null : {}), rest, value, options) };
+  return {
+    ...(into as JsonObject),
+    [first]: put(inner ?? (rest.length === 0 ? null : {}), rest, value, options, release),
+  };
 }
 
 function placed(before: Json, value: Json, options: Obj): Json {

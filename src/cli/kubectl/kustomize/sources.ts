@@ -5,7 +5,7 @@ import type { Files, KubectlIo } from '../io.ts';
 import type { Obj } from '../server.ts';
 import { KUSTOMIZATIONS } from './kustomization.ts';
 
-export interface KustomizeIo extends Pick<KubectlIo, 'stderr' | 'download' | 'load'> {
+export interface KustomizeIo extends Pick<KubectlIo, 'release' | 'stderr' | 'download' | 'load'> {
   readonly files: Pick<Files, 'workingDirectory' | 'read' | 'list'>;
   /** Receives the generators that aren't built in. Without it, they are errors. */
   readonly skipGenerator?: (directory: string, config: Obj) => void;

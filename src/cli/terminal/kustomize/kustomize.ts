@@ -1,3 +1,5 @@
+import { packageRelease } from '../../../api/releases.ts';
+import { KUBECTL_BUILDS } from '../../kubectl/builds.ts';
 import { refuse } from '../../../unix/commands/refuse.ts';
 import { runChild } from '../../../unix/commands/run-child.ts';
 import type { Command } from '../../../unix/task.ts';
@@ -7,9 +9,6 @@ import { editFile, type Edit } from './edit-file.ts';
 import { addGenerator, changePatch, fix, setImage, setReplicas } from './entries.ts';
 import { addPairs, removePairs, setPairs, setText } from './metadata.ts';
 import { addBase, addPaths, create, removePaths } from './paths.ts';
-
-/** The version inside of kubectl 1.35. */
-const VERSION = 'v5.7.1';
 
 const EDITS: Readonly<Record<string, Edit>> = {
   create,
@@ -54,9 +53,10 @@ export const kustomize: Command = async (task) => {
   if (verb === 'build') return (await runChild(task, ['kubectl', 'kustomize', ...rest])) ?? 1;
   const [name = '', edit] = Object.entries(EDITS).find(([each]) => line.startsWith(`${each} `)) ?? [];
   const specs = edit?.flags ?? [];
+  const { version } = packageRelease(task.env.disk, 'kubectl');
   try {
     if (edit !== undefined) await editFile(task, edit, parseArgs(specs, words.slice(name.split(' ').length)));
-    else if (verb === 'version') await task.print(`${VERSION}\n`);
+    else if (verb === 'version') await task.print(`${KUBECTL_BUILDS[version].kustomize}\n`);
     else if (['edit', 'help', '-h', '--help'].includes(verb)) await task.print(HELP);
     else throw new CliError(`unknown command "${verb}" for "kustomize"\nRun 'kustomize --help' for usage.`);
     return 0;

@@ -1,4 +1,6 @@
-export const cloudControllerManagerYaml = `# Gives LoadBalancer Services an external IP in a cluster that you built with kubeadm.
+export const cloudControllerManagerYaml = (
+  tag: string,
+): string => `# Gives LoadBalancer Services an external IP in a cluster that you built with kubeadm.
 # It also labels a Node with its zone, if the kubelet registered with --cloud-provider=external.
 apiVersion: v1
 kind: ServiceAccount
@@ -43,7 +45,7 @@ spec:
       - operator: Exists
       containers:
       - name: cloud-controller-manager
-        image: registry.k8s.io/cloud-controller-manager:v1.35.0
+        image: registry.k8s.io/cloud-controller-manager:${tag}
         command:
         - cloud-controller-manager
         - --cloud-provider=kubarium

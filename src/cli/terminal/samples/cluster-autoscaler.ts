@@ -1,4 +1,6 @@
-export const clusterAutoscalerYaml = `# Rents a machine for pods that fit nowhere, and returns machines that are idle for ten minutes.
+export const clusterAutoscalerYaml = (
+  tag: string,
+): string => `# Rents a machine for pods that fit nowhere, and returns machines that are idle for ten minutes.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -69,7 +71,7 @@ spec:
         effect: NoSchedule
       containers:
       - name: cluster-autoscaler
-        image: registry.k8s.io/autoscaling/cluster-autoscaler:v1.35.0
+        image: registry.k8s.io/autoscaling/cluster-autoscaler:${tag}
         command:
         - ./cluster-autoscaler
         - --cloud-provider=kubarium

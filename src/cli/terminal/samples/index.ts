@@ -1,3 +1,4 @@
+import { RELEASES, type MinorVersion } from '../../../api/releases.ts';
 import { ClusterDefaults, Ports } from '../../../api/ports.ts';
 import { emitYaml } from '../../../lib/yaml/index.ts';
 import { brokenYaml } from './broken.ts';
@@ -23,10 +24,10 @@ ${kindnetObjects(ClusterDefaults.podCidr, `k8s-api:${Ports.apiserver}`)
   .join('---\n')}`;
 
 /** Manifests and an image's description that the laptop has in its home directory, by file name. */
-export const samples: Readonly<Record<string, string>> = {
+export const samplesFor = (version: MinorVersion): Readonly<Record<string, string>> => ({
   'broken.yaml': brokenYaml,
-  'cloud-controller-manager.yaml': cloudControllerManagerYaml,
-  'cluster-autoscaler.yaml': clusterAutoscalerYaml,
+  'cloud-controller-manager.yaml': cloudControllerManagerYaml(RELEASES[version].gitVersion),
+  'cluster-autoscaler.yaml': clusterAutoscalerYaml(`v${version}.0`),
   ...controllerFiles,
   'crash.yaml': crashYaml,
   'crd.yaml': crdYaml,
@@ -41,4 +42,4 @@ export const samples: Readonly<Record<string, string>> = {
   'redis.yaml': redisYaml,
   'web.yaml': webYaml,
   'webhook.yaml': webhookYaml,
-};
+});

@@ -219,7 +219,7 @@ function relay(server: Server, ctx: RequestContext, address: string, method: str
 
 /** Converts a kubelet's error about a log to a Status. Models GenericHttpResponseChecker of registry/generic/rest. */
 function logError(status: number, text: string): ApiError {
-  if (status === 400) return badRequest(text);
+  if (status === 400) return badRequest(text.trimEnd());
   if (status === 500) return internalError(text);
   return failure(status, status === 404 ? 'NotFound' : 'Unknown', status === 404 ? GENERIC_NOT_FOUND : text, {
     causes: [{ reason: 'UnexpectedServerResponse', message: text }],

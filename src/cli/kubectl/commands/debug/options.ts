@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../../api/features.ts';
 import { isObject } from '../../../../lib/json.ts';
 import type { Context } from '../../command.ts';
 import { CliError } from '../../errors.ts';
@@ -124,6 +125,8 @@ function validateRest(context: Context, { target, copyTo, quiet, tty, stdin, cus
     throw new CliError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
   if (context.flags.string('profile') === 'legacy')
     context.err(
-      '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
+      hasFeature(context.io.release, 'KubectlDebugGeneralProfile')
+        ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
+        : '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
     );
 }

@@ -1,3 +1,4 @@
+import { hasFeature } from '../../../../api/features.ts';
 import { type Int64 } from '../../../../lib/json-int64.ts';
 import { goQuote } from '../../../text/go-quote.ts';
 import { deepEqual } from '../../../../lib/json.ts';
@@ -44,6 +45,10 @@ const KEPT = [
 
 /** Models the rollbackers of polymorphichelpers. */
 async function undo(context: Context, object: Obj, target: Target): Promise<void> {
+  if (hasFeature(context.io.release, 'KubectlUndoWarning') && LAST_APPLIED in annotationsOf(object))
+    context.err(
+      `Warning: resource ${target.resource.plural}/${target.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+    );
   requireKind(target, ROLLING_KINDS, (kind) => `no rollbacker has been implemented for ${goQuote(kind)}`);
   const wanted = context.flags.int64('to-revision');
   if (wanted < 0) throw new CliError(`revision must be a non-negative integer: ${wanted}`);

@@ -1,4 +1,5 @@
 // Models kubectl/pkg/cmd/alpha.go and kubectl/pkg/cmd/kuberc.
+import { hasFeature } from '../../../api/features.ts';
 import type { Command, Context } from '../command.ts';
 import { CliError } from '../errors.ts';
 import type { FlagSpec } from '../flags.ts';
@@ -45,6 +46,9 @@ const set: Command = {
   flags: [
     { name: 'section', type: 'string', required: true, usage: 'defaults or aliases.' },
     { name: 'command', type: 'string', required: true, usage: 'The command, such as get or set env.' },
+    { name: 'command', type: 'string', feature: 'KubectlKubercBeta', usage: 'The command, such as get or set env.' },
+    { name: 'policy', type: 'string', feature: 'KubectlKubercBeta', usage: 'Which credential plugins may run.' },
+    { name: 'allowlist-entry', type: 'array', feature: 'KubectlKubercBeta', usage: 'An allowed credential plugin.' },
     { name: 'name', type: 'string', usage: 'Name of the alias.' },
     { name: 'option', type: 'array', usage: 'The value of a flag: flag=value.' },
     { name: 'prependarg', type: 'array', usage: 'An argument before those of the user.' },
@@ -55,10 +59,16 @@ const set: Command = {
   async run(context) {
     const { flags } = context;
     const section = flags.string('section');
+    const isBeta = hasFeature(context.io.release, 'KubectlKubercBeta');
+    if (isBeta && section === 'credentialplugin')
+      throw new CliError('Kubarium does not simulate credential plugins or their policy');
+    const sections = isBeta ? '"defaults", "aliases", or "credentialplugin"' : '"defaults" or "aliases"';
     if (section !== 'defaults' && section !== 'aliases')
-      throw new CliError(`--section must be "defaults" or "aliases", got: ${section}`);
+      throw new CliError(`--section must be ${sections}, got: ${section}`);
     const [name, command] = [flags.string('name'), flags.string('command')];
     if (section === 'aliases' && name === '') throw new CliError('--name is required when --section=aliases');
+    if (isBeta && command === '')
+      throw new CliError('--command is required when --section=aliases or --section=defaults');
     const options = flags.list('option').map(optionOf);
     const path = pathOf(context);
     const before = readPreferences(context.io, path) ?? NO_PREFERENCES;
@@ -68,12 +78,14 @@ const set: Command = {
       if (!isOverwriting && before.defaults.some((each) => each.command === command))
         throw new CliError(`defaults for command ${goQuote(command)} already exist, use --overwrite to replace`);
       const others = before.defaults.filter((each) => each.command !== command);
-      return save(context, path, { ...before, defaults: [...others, given] });
+      const kept = isBeta && before.defaults.find((each) => each.command === command);
+      return save(context, path, { ...before, defaults: [...others, { ...kept, ...given }] });
     }
     if (!isOverwriting && before.aliases.some((each) => each.name === name))
       throw new CliError(`alias ${goQuote(name)} already exists, use --overwrite to replace`);
     const [prependArgs, appendArgs] = [flags.list('prependarg'), flags.list('appendarg')];
     const alias: Alias = {
+      ...(isBeta && before.aliases.find((each) => each.name === name)),
       name,
       ...given,
       ...(prependArgs.length === 0 ? {} : { prependArgs }),
@@ -98,7 +110,7 @@ function save(context: Context, path: string, preferences: Preferences): void {
   context.out(`Updated ${path}\n`);
 }
 
-const kuberc: Command = {
+const alphaKuberc: Command = {
   name: 'kuberc',
   short: 'Manage kuberc configuration files',
   usage: 'SUBCOMMAND',
@@ -110,7 +122,7 @@ export const alpha: Command = {
   group: 'Other Commands',
   short: 'Commands for features in alpha',
   usage: '',
-  subcommands: [kuberc],
+  subcommands: [alphaKuberc],
   help: `These commands correspond to alpha features that are not enabled in Kubernetes clusters by default.
 
 Available Commands:
@@ -119,4 +131,15 @@ Available Commands:
 Use "kubectl alpha <command> --help" for more information about a given command.
 `,
   run: async (context) => context.out(commandHelp(alpha, context.path)),
+};
+
+export const kuberc: Command = { ...alphaKuberc, feature: 'KubectlKubercBeta' };
+
+export const emptyAlpha: Command = {
+  name: 'alpha',
+  feature: 'KubectlKubercBeta',
+  hidden: true,
+  short: alpha.short,
+  usage: '',
+  help: 'No alpha commands are available in this version of kubectl\n',
 };
