@@ -20,6 +20,7 @@ import {
 } from './strategy/index.ts';
 import type { Deployment, Event, Pod } from './types.gen.ts';
 import { warningsFor } from './warnings.ts';
+import { IMPLIED_VERSION, RELEASES } from './releases.ts';
 
 describe('scheme', () => {
   it('finds kinds by name and by URL', () => {
@@ -176,6 +177,7 @@ describe('writing', () => {
 describe('documents', () => {
   it('describes the served kinds, so that clients may ask for field validation', () => {
     const document = openApiDocument(
+      RELEASES[IMPLIED_VERSION],
       KINDS.filter(({ group }) => group === 'apps'),
       {},
     ) as unknown as {

@@ -3,6 +3,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../../lib/time.ts';
 import { parseRule } from './bootstrap/policy.ts';
 import { createHarness, type ApiReply, type Harness } from './harness.testing.ts';
+import { ruleFor } from './audit/policy.ts';
+import { ANONYMOUS } from './auth.ts';
+import { requestInfoOf } from './request-info.ts';
 
 const CORE = '/api/v1/namespaces/default';
 const NETWORKING = '/apis/networking.k8s.io/v1/namespaces/default';
@@ -53,6 +56,8 @@ describe('what a server publishes', () => {
   it.each([
     ['/version', 'v1.36.3'],
     ['/openapi/v3/apis/batch/v1', '"schedulingGroup"'],
+    ['/apis/admissionregistration.k8s.io/v1', 'mutatingadmissionpolicies'],
+    ['/openapi/v2', 'MutatingAdmissionPolicy'],
     ['/statusz', 'Paths: /flagz /healthz /livez /metrics /readyz /statusz /version\n'],
     ['/flagz', '\nauthorization-mode=Node,RBAC\n'],
     ['/livez?verbose', '[+]poststarthook/storage-readiness ok'],
@@ -248,4 +253,12 @@ describe('authorization', () => {
     expect(await list('pods', { 'impersonate-user': 'system:kube-scheduler' })).toEqual([403, 403]);
     expect(await list('pods', { 'impersonate-group': 'system:masters' })).toEqual([403, 403]);
   });
+});
+
+it('audits every group for "*", and limits the rotated logs', () => {
+  const policy = { rules: [{ level: 'Metadata', resources: [{ group: '*' }] }] } as const;
+  const info = requestInfoOf('GET', CLAIMS, new URLSearchParams());
+  const servers = [older.server, newer.server];
+  expect(servers.map(({ release }) => ruleFor(policy, ANONYMOUS, info, release).level)).toEqual(['None', 'Metadata']);
+  expect(servers.map(({ options }) => options.audit.maxBackup)).toEqual([0, 100]);
 });
