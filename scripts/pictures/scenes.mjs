@@ -244,15 +244,14 @@ async function upgrade(studio) {
     'apt-get install -y --allow-change-held-packages kubeadm kubelet',
   ])
     await studio.type(`for n in cp-1 cp-2; do ssh $n sudo ${command}; done`);
-  await studio.choose('100×', /^Speed/);
   await studio.type('ssh cp-1 sudo kubeadm upgrade apply v1.36.3 --yes');
-  await studio.pass(1);
-  await studio.choose('1×', /^Speed/);
   await studio.type('ssh cp-1 sudo systemctl restart kubelet');
+  await studio.pass(20);
   await studio.page.keyboard.insertText('ssh cp-2 sudo kubeadm upgrade node');
   await studio.page.keyboard.press('Enter');
-  await studio.page.getByText('upgrading the controller manager on cp-2').first().waitFor({ timeout: 600_000 });
-  await studio.pass(0.1);
+  const status = studio.page.getByText('upgrading the controller manager on cp-2').first();
+  for (let step = 0; step < 200 && !(await status.isVisible()); step++) await studio.pass(0.3);
+  await status.waitFor();
   await studio.picture('upgrade');
 }
 

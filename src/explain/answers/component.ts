@@ -23,8 +23,7 @@ export function answerOfComponent(world: World, history: History, host: string, 
   if (replacement?.host !== host) return answer;
   const { says, progress } = replacement;
   const details = answer.details ?? [];
-  if (replacement.program === program)
-    return { ...answer, says: `${says} ${progress}`, details: [answer.says, ...details] };
+  if (replacement.program === program) return { ...answer, says, details: [progress, answer.says, ...details] };
   return answer.bad ? { ...answer, details: [says, ...details] } : answer;
 }
 

@@ -3,6 +3,8 @@ import type { ReplicaSet } from '../../api/types.gen.ts';
 import { isRolledOut, REVISION } from '../../observe/notices/deployments.ts';
 import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { isRestarting } from '../../observe/diagnosis/pod.ts';
+import { reachOf } from '../../observe/diagnosis/reach.ts';
+import { activeHost } from '../../observe/model/leaders.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
@@ -45,6 +47,13 @@ const CAUSES: Readonly<Record<string, (revision: string) => string>> = {
   pending: () => 'its new Pods cannot be scheduled',
 };
 
+/** After the leader restarts, as in an upgrade, nothing is scheduled until its old Lease has expired. */
+function isSchedulerTakingOver(world: World): boolean {
+  if (activeHost(world, 'kube-scheduler') !== undefined) return false;
+  const reach = reachOf(world);
+  return [...world.machines.keys()].some((host) => reach.serves(host, 'kube-scheduler'));
+}
+
 function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefined {
   const { world } = moment;
   const deployment = readAs('deployments', stored);
@@ -74,6 +83,10 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
     .slice(0, 5)
     .map((pod) => headlineOfPod(moment, pod, 1))
     .find((headline) => headline?.bad);
+  if (problem?.topic === 'pending' && isSchedulerTakingOver(world)) {
+    const says = `The rollout of ${name} is waiting for a scheduler to take over the leader Lease.`;
+    return { ...base, topic: 'rollout', bad: false, says, more: serve, waits: true };
+  }
   if (problem !== undefined) {
     const cause = CAUSES[problem.topic]?.(revision.name) ?? 'its new Pods cannot start';
     const more = sentences(

@@ -110,11 +110,17 @@ function shutdownBefore(records: Observed, host: string, since: Micros, to = sin
 }
 
 /** The command that changed a static pod's manifest just before its process ended, or began to fail at its start. */
-function manifestEditOf(records: Observed, { id, host, program, since }: ProcessState): Cause | undefined {
+function manifestEditOf(
+  records: Observed,
+  { id, host, program, since, startedAt = 0 }: ProcessState,
+): Cause | undefined {
   const manifest = manifestPath(program);
   const file = setupFile(records.world, host, manifest);
-  const removal = file?.exists === false ? personBehind(records, file.cause) : undefined;
-  if (removal !== undefined) return removal;
+  // kubeadm replaces a manifest without its path appearing in any typed line.
+  const isReplaced =
+    file !== undefined && file.since > Math.max(startedAt, since - MAX_REACTION) && file.since <= since;
+  const writer = file?.exists === false || isReplaced ? personBehind(records, file?.cause) : undefined;
+  if (writer !== undefined) return writer;
   const edit = lastTyped(records, host, since, (line) => line.includes(manifest) && CHANGES_FILE.test(line));
   const failsAtStart = since - (records.history.outputs.get(id)?.items[0]?.at ?? 0) < SECOND;
   return edit !== undefined && (since - edit.at < MAX_REACTION || failsAtStart) ? edit : undefined;

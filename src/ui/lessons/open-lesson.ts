@@ -1,4 +1,4 @@
-import { MINOR_VERSIONS, type MinorVersion } from '../../api/releases.ts';
+import { MINOR_VERSIONS, parseMinorVersion, type MinorVersion } from '../../api/releases.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { lessonTextFor } from '../../course/kubernetes-version.ts';
 import { parseLesson } from '../../course/parse.ts';
@@ -95,7 +95,14 @@ export async function loadAddress(hash: string): Promise<Opening> {
   const words = new URLSearchParams(hash.slice(1));
   const own = [...words].filter(([name]) => name === 'seed' || name === 'placement');
   const { seed, placement, fixed } = optionsFromUrl(new URLSearchParams(own).toString(), false);
-  return load(sourceOf(words), { ...(words.has('seed') ? { seed } : {}), ...(fixed === true ? { placement } : {}) });
+  const version = words.has('version') ? parseMinorVersion(words.get('version'), 'version') : undefined;
+  if (version !== undefined && !words.has('build'))
+    throw new Error('A lesson chooses its own Kubernetes version, so remove version from the address.');
+  return load(sourceOf(words), {
+    version,
+    ...(words.has('seed') ? { seed } : {}),
+    ...(fixed === true ? { placement } : {}),
+  });
 }
 
 /** Throws an error with a message for the learner. */

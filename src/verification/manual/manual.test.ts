@@ -145,7 +145,7 @@ function parameters(): string {
     ['`tour`', '`architecture`: the [guided tour](cutaways.md#use-it-in-class)', ''],
     ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
     ['`lesson`', 'the name of a [lesson](course.md#the-course); combines only with `seed` and `placement`', ''],
-    ['`build`', 'empty: opens [the builder](builder.md)', ''],
+    ['`build`', 'empty: opens [the builder](builder.md); combines with `version`', ''],
     ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],
