@@ -60,10 +60,13 @@ export function openSurprise(page: Page): Promise<void> {
 
 /** Opens `#lesson=NAME` or `#lesson-text=…`. After a reload, the learner continues at the same place. */
 export async function openLessonAddress(page: Page, hash: string): Promise<void> {
-  if (new URLSearchParams(hash.slice(1)).get('lesson') === '') return showList(page);
+  const words = new URLSearchParams(hash.slice(1));
+  if (words.get('lesson') === '') return showList(page);
   try {
     const opening = await loadAddress(hash);
-    const kept = page.state.getState().opened === 0 ? keptLesson(opening) : undefined;
+    let kept = page.state.getState().opened === 0 ? keptLesson(opening) : undefined;
+    // An address that names a version doesn't resume work on another one.
+    if (words.has('version') && kept?.opening.text !== opening.text) kept = undefined;
     new Player(page, kept?.opening ?? opening, kept && { ...kept.place, note: CONTINUED });
   } catch (error) {
     showList(page, messageOf(error));

@@ -1,7 +1,9 @@
-import { KINDS } from '../../api/scheme.ts';
+import { kindsIn } from '../../api/availability.ts';
+import { IMPLIED_VERSION, RELEASES } from '../../api/releases.ts';
 import { faults } from '../../sim/faults/index.ts';
 import { partsOfKey } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
+import { servedRelease } from '../../observe/selectors/component-versions.ts';
 import { definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
 import { helmCandidates, type Laptop } from './complete-helm.ts';
 
@@ -151,7 +153,8 @@ interface Type {
 
 /** Built-in kinds come first, as in discovery. */
 function typesIn(world: World): Type[] {
-  const builtIn = KINDS.map(({ plural, singular, shortNames, storagePrefix }) => ({
+  const release = servedRelease(world) ?? RELEASES[IMPLIED_VERSION];
+  const builtIn = kindsIn(release).map(({ plural, singular, shortNames, storagePrefix }) => ({
     offered: [plural, ...shortNames],
     others: [singular],
     storagePrefix,
