@@ -128,6 +128,14 @@ const FEATURES = {
   KubeadmLongerHealthCheck: '1.36',
   // join and upgrade keep trying to read kubeadm-config for a minute.
   KubeadmConfigRetry: '1.36',
+  // extraArgs follow kubeadm's sorted flags in the user's order.
+  KubeadmOrderedExtraArgs: '1.36',
+  // init calls its own API server, so the load balancer needn't work yet.
+  KubeadmInitLocalEndpoint: '1.36',
+  // `config validate` has --allow-deprecated-api.
+  KubeadmAllowDeprecatedAPI: '1.36',
+  // `join --v=1` logs the discovered CA, which isn't simulated.
+  KubeadmLogsDiscoveredCA: '1.36',
 } as const satisfies Record<string, MinorVersion>;
 
 export type Feature = keyof typeof FEATURES;

@@ -2,7 +2,7 @@
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { Cloud, CLOUD_CONFIG } from '../api/protocols/cloud.ts';
 import { RELEASES } from '../api/releases.ts';
-import { DEFAULT_CLUSTER, defaultNode, withExtraArgs } from '../kubeadm/configuration.ts';
+import { DEFAULT_CLUSTER, defaultNode } from '../kubeadm/configuration.ts';
 import type { Arg, ClusterConfiguration, ClusterRelease, Configuration } from '../kubeadm/configuration.ts';
 import { kubeletConfiguration } from '../kubeadm/kubelet.ts';
 import {
@@ -27,11 +27,12 @@ import {
 const arg = (name: string, value: string): Arg => ({ name, value });
 const rateLimit = (qps: string): readonly Arg[] => [arg('kube-api-qps', qps), arg('kube-api-burst', qps)];
 
-/** What the flags of `kubeadm init` alone would give. */
+/** The configuration without the components' extra flags. */
 export const basicConfiguration = (topology: Topology): ClusterConfiguration => ({
   ...DEFAULT_CLUSTER,
   kubernetesVersion: RELEASES[topology.version].gitVersion,
   controlPlaneEndpoint: Endpoint,
+  ...(topology.etcd === 'external' && { etcd: allMembers(topology) }),
   networking: { ...DEFAULT_CLUSTER.networking, podSubnet: podCidrOf(topology) },
 });
 
@@ -39,7 +40,6 @@ export function clusterConfiguration(topology: Topology): ClusterConfiguration {
   const large = isLarge(topology);
   return {
     ...basicConfiguration(topology),
-    ...(topology.etcd === 'external' && { etcd: allMembers(topology) }),
     apiServer: topology.controlPlaneNodes ? {} : { extraArgs: [arg('enable-aggregator-routing', 'true')] },
     controllerManager: { extraArgs: [arg('enable-hostpath-provisioner', 'true'), ...(large ? rateLimit('100') : [])] },
     scheduler: large ? { extraArgs: rateLimit('1000') } : {},
@@ -94,7 +94,7 @@ export function etcdFlags(machine: Machine, topology: Topology): readonly string
   const members = etcdMachines(topology).map(({ name, ip }) => ({ name, peerUrl: `https://${ip}:${Ports.etcdPeer}` }));
   const { flags } = etcdPod(configurationOf(machine, topology), members);
   const quiet = flags.filter((flag) => !flag.startsWith('--watch-progress-notify-interval'));
-  return withExtraArgs(quiet, [arg('initial-cluster-state', 'new')]);
+  return quiet.map((flag) => flag.replace('--initial-cluster-state=existing', '--initial-cluster-state=new'));
 }
 
 /** Not part of kubeadm. The cloud's documentation says how to add it. */

@@ -1,4 +1,5 @@
 // The certificates and kubeconfig files of a control plane machine. Models cmd/kubeadm/app/phases/{certs,kubeconfig}.
+import { hasFeature } from '../api/features.ts';
 import { parseIpv4 } from '../lib/ipv4.ts';
 import { controlPlaneEndpoint, localEndpoint, serviceIp, type Configuration } from './configuration.ts';
 import type { Holder, Names } from './pki.ts';
@@ -40,8 +41,8 @@ const PROXY_CA = authority('front-proxy-ca', 'front-proxy-ca', 'CA to provision 
 export const CERTIFICATES: readonly CertificateSpec[] = [
   CA,
   signed('apiserver', CA, 'for serving the Kubernetes API', apiserver),
-  signed('apiserver-kubelet-client', CA, 'for the API server to connect to kubelet', () =>
-    client(KUBELET_CLIENT, CLUSTER_ADMINS),
+  signed('apiserver-kubelet-client', CA, 'for the API server to connect to kubelet', ({ release }) =>
+    hasFeature(release, 'KubeadmKubeletAPIAdmin') ? client(KUBELET_CLIENT) : client(KUBELET_CLIENT, CLUSTER_ADMINS),
   ),
   PROXY_CA,
   signed('front-proxy-client', PROXY_CA, 'for the front proxy client', () => client('front-proxy-client')),

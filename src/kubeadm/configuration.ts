@@ -1,4 +1,5 @@
 // What kubeadm generates a cluster from. Models cmd/kubeadm/app/apis/kubeadm/v1beta4.
+import { hasFeature } from '../api/features.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import type { KubernetesRelease } from '../api/releases.ts';
 import type { Taint } from '../api/types.gen.ts';
@@ -145,11 +146,17 @@ export function serviceIp({ networking }: ClusterConfiguration, service: 'kubern
   return formatIpv4((parseCidr(networking.serviceSubnet)?.base ?? 0) + (service === 'kubernetes' ? 1 : 10));
 }
 
-/** Sorted flags, in which the user's replace kubeadm's of the same name. */
-export function withExtraArgs(flags: readonly string[], extraArgs: readonly Arg[] = []): readonly string[] {
+/** The user's flags replace kubeadm's of the same name. */
+export function withExtraArgs(
+  release: KubernetesRelease,
+  flags: readonly string[],
+  extraArgs: readonly Arg[] = [],
+): readonly string[] {
   const nameOf = (flag: string): string => flag.slice(2, flag.indexOf('='));
   const kept = flags.filter((flag) => !extraArgs.some(({ name }) => name === nameOf(flag)));
-  return sortBy([...kept, ...extraArgs.map(({ name, value }) => `--${name}=${value}`)], nameOf);
+  const extra = extraArgs.map(({ name, value }) => `--${name}=${value}`);
+  if (hasFeature(release, 'KubeadmOrderedExtraArgs')) return [...sortBy(kept, nameOf), ...extra];
+  return sortBy([...kept, ...extra], nameOf);
 }
 
 /** In the order in which kubeadm pulls them. */

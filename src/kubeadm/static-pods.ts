@@ -1,6 +1,7 @@
 // The control plane's static Pods. Models cmd/kubeadm/app/phases/{controlplane,etcd}.
 import { hasFeature } from '../api/features.ts';
 import { Ports } from '../api/ports.ts';
+import type { KubernetesRelease } from '../api/releases.ts';
 import { sortBy } from '../lib/order.ts';
 import { writeBlockYaml } from '../lib/yaml/block.ts';
 import { ETCD_DATA, imagesOf, KUBERNETES, localEndpoint, withExtraArgs } from './configuration.ts';
@@ -46,11 +47,15 @@ const PUBLIC_CAS = [
   mount('usr-share-ca-certificates', '/usr/share/ca-certificates'),
 ];
 
-function customized({ extraArgs, extraVolumes = [] }: ComponentOptions, pod: StaticPod): StaticPod {
+function customized(
+  release: KubernetesRelease,
+  { extraArgs, extraVolumes = [] }: ComponentOptions,
+  pod: StaticPod,
+): StaticPod {
   const mounts = new Map([...pod.mounts, ...extraVolumes].map((volume) => [volume.name, volume]));
   return {
     ...pod,
-    flags: withExtraArgs(pod.flags, extraArgs),
+    flags: withExtraArgs(release, pod.flags, extraArgs),
     mounts: sortBy([...mounts.values()], ({ name }) => name),
   };
 }
@@ -90,7 +95,7 @@ export function etcdPod(
   return {
     component: 'etcd',
     image: imagesOf({ release, cluster }).etcd,
-    flags: withExtraArgs(flags, extraArgs),
+    flags: withExtraArgs(release, flags, extraArgs),
     cpu: '100m',
     memory: '100Mi',
     mounts: [mount('etcd-data', dataDir, false), mount('etcd-certs', pki, false)],
@@ -110,7 +115,7 @@ export const localEtcdClient = (pki: string) => ({
 export function apiserverPod({ release, cluster, node }: Configuration): StaticPod {
   const { certificatesDir: pki, networking } = cluster;
   const etcd = { ...localEtcdClient(pki), ...cluster.etcd.external };
-  return customized(cluster.apiServer, {
+  return customized(release, cluster.apiServer, {
     component: 'kube-apiserver',
     image: imagesOf({ release, cluster }).apiserver,
     flags: [
@@ -154,7 +159,7 @@ export function apiserverPod({ release, cluster, node }: Configuration): StaticP
 export function controllerManagerPod({ release, cluster }: Configuration): StaticPod {
   const pki = cluster.certificatesDir;
   const { podSubnet, serviceSubnet } = cluster.networking;
-  return customized(cluster.controllerManager, {
+  return customized(release, cluster.controllerManager, {
     component: 'kube-controller-manager',
     image: imagesOf({ release, cluster }).controllerManager,
     flags: [
@@ -190,7 +195,7 @@ export function controllerManagerPod({ release, cluster }: Configuration): Stati
 }
 
 export function schedulerPod({ release, cluster }: Configuration): StaticPod {
-  return customized(cluster.scheduler, {
+  return customized(release, cluster.scheduler, {
     component: 'kube-scheduler',
     image: imagesOf({ release, cluster }).scheduler,
     flags: [

@@ -470,7 +470,6 @@ export type KubeadmWaitTarget =
   | 'token-signature'
   | 'tls-bootstrap'
   | 'health-check'
-  | 'static-pod'
   /** A static Pod is being replaced, and `address` names its component. */
   | 'upgrade'
   | 'rollback'

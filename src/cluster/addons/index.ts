@@ -1,4 +1,6 @@
+import { RELEASES } from '../../api/releases.ts';
 import { kubeProxyObjects } from '../../kubeadm/kube-proxy.ts';
+import { kubeletApiRules } from '../../kubeadm/objects.ts';
 import { clusterRelease } from '../configuration.ts';
 import { Endpoint, type Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
@@ -12,12 +14,18 @@ const kubeProxy: Addon = {
   objects: (topology) => kubeProxyObjects(clusterRelease(topology), Endpoint),
 };
 
+const kubeletAccess: Addon = {
+  name: 'apiserver-kubelet-client',
+  objects: ({ version }) => kubeletApiRules(RELEASES[version]),
+};
+
 const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, storage];
 
 /** The manifests that `kubeadm` creates on the first control-plane machine, by path. */
 export function addonManifests(topology: Topology): Record<string, string> {
+  const addons = kubeletAccess.objects(topology).length > 0 ? [kubeletAccess, ...ADDONS] : ADDONS;
   return Object.fromEntries(
-    ADDONS.map(({ name, objects, later }) => [
+    addons.map(({ name, objects, later }) => [
       `/etc/kubernetes/addons/${name}.yaml`,
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects(topology), later: later?.(topology) }, null, 2),
     ]),

@@ -21,7 +21,6 @@ const WAITS: Readonly<Record<KubeadmWaitTarget, readonly [what: string, needs: r
   upgrade: ['an upgraded static Pod', []],
   rollback: ['a restored static Pod', []],
   'health-check': ['its health check Job to complete', [...CONTROLLERS, 'kube-scheduler']],
-  'static-pod': ['the kubelet to replace a static Pod', []],
   etcd: ['the etcd cluster', ['etcd']],
 };
 

@@ -1,10 +1,11 @@
 // kubeadm's API calls, which it retries until a timeout. Models cmd/kubeadm/app/util/apiclient/idempotency.go.
+import { hasFeature } from '../../api/features.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import { ApiError } from '../../client/client.ts';
-import { clientWithConfig } from '../../client/component-client.ts';
+import { connect } from '../../client/component-client.ts';
 import type { RestClient } from '../../client/contract.ts';
 import { connectionIn } from '../../client/kube-config.ts';
-import { controlPlaneEndpoint, KUBERNETES } from '../../kubeadm/configuration.ts';
+import { controlPlaneEndpoint, KUBERNETES, localEndpoint } from '../../kubeadm/configuration.ts';
 import { adminBinding } from '../../kubeadm/objects.ts';
 import { resourceOf } from '../../kubeadm/resource-of.ts';
 import { emitYaml } from '../../lib/yaml/index.ts';
@@ -46,7 +47,10 @@ export async function createOrUpdate(run: Run, client: RestClient, objects: read
 
 async function withKubeconfig<T>(run: Run, path: string, action: (client: RestClient) => Promise<T>): Promise<T> {
   if (run.dryRun === undefined) await wrap('failed to load admin kubeconfig', () => readFile(run, path));
-  const client = clientWithConfig(run.task.env, path, { userAgent: 'kubeadm' });
+  const connection = connectionIn(run.task.env.disk, path);
+  const isLocal = hasFeature(run.release, 'KubeadmInitLocalEndpoint') && kubeconfigPath(run) === ADMIN_CONFIG;
+  const server = isLocal ? localEndpoint(run) : connection.server;
+  const client = connect(run.task.env, { ...connection, server }, { userAgent: 'kubeadm' });
   try {
     return await action(client);
   } finally {

@@ -20,7 +20,7 @@ function declaredFlags(table: string) {
 
 /** The flags that don't compete with a field of the configuration file. */
 const ALLOWED_WITH_CONFIG =
-  /^(?:config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|output|print-.*|skip-.*|upload-certs|v)$/;
+  /^(?:allow-.*|config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|output|print-.*|skip-.*|upload-certs|v)$/;
 
 export function readCommandLine(
   argv: readonly string[],
@@ -69,6 +69,7 @@ export function flagsHelp(table: string): string {
 }
 
 const HELP: Readonly<Record<string, string>> = {
+  'allow-deprecated-api': "Don't warn about v1beta3. Since v1.36.",
   'apiserver-advertise-address': "The address at which others reach this API server. Default: the machine's.",
   'apiserver-bind-port': "The API server's port. Default: 6443.",
   'apiserver-cert-extra-sans': "More names and addresses for the API server's certificate.",

@@ -67,6 +67,7 @@ const DROPPED = new Map([
 export function parseConfigFile(
   text: string,
   isStrict = false,
+  allowsDeprecated = false,
 ): { readonly file: ConfigFile; readonly warnings: readonly string[] } {
   const file: Record<string, unknown> = {};
   const warnings: string[] = [];
@@ -95,7 +96,8 @@ export function parseConfigFile(
         throw new KubeadmError(
           `no kind "${kind}" is registered for version "${group}/${version}" in scheme "k8s.io/kubernetes/cmd/kubeadm/app/apis/kubeadm/scheme/scheme.go:32"`,
         );
-      if (version === 'v1beta3') warnings.push(`your configuration file uses a deprecated ${spec} ${MIGRATE}`);
+      if (version === 'v1beta3' && !allowsDeprecated)
+        warnings.push(`your configuration file uses a deprecated ${spec} ${MIGRATE}`);
       const { value, unknown } = decode(kind, version, body);
       file[kind] = value;
       if (unknown.length === 0) continue;
@@ -116,6 +118,7 @@ export async function readConfigFile(call: Call, isStrict = false): Promise<Conf
   const { file, warnings } = parseConfigFile(
     await wrap(`unable to read config from "${path}" `, () => readFile(call, path)),
     isStrict,
+    call.flags.bool('allow-deprecated-api', false),
   );
   for (const warning of warnings) await logWarning(call, 'initconfiguration.go:333', warning);
   return file;

@@ -1,4 +1,5 @@
 // Models cmd/kubeadm/app/cmd/config.go.
+import { hasFeature } from '../../api/features.ts';
 import { DEFAULT_CLUSTER, imagesOf } from '../../kubeadm/configuration.ts';
 import { kubeProxyConfiguration } from '../../kubeadm/kube-proxy.ts';
 import { clusterConfigurationText } from '../../kubeadm/objects.ts';
@@ -60,8 +61,13 @@ export const CONFIG_COMMANDS: readonly KubeadmCommand[] = [
   {
     name: 'config validate',
     about: 'Read a file containing the kubeadm configuration API and report any validation problems',
-    flags: 'config= kubeconfig=',
+    flags: 'allow-deprecated-api config= kubeconfig=',
     async run(call) {
+      if (
+        call.flags.get('allow-deprecated-api') !== undefined &&
+        !hasFeature(call.release, 'KubeadmAllowDeprecatedAPI')
+      )
+        throw new KubeadmError('unknown flag: --allow-deprecated-api');
       if (call.flags.get('config') === undefined) throw new KubeadmError('the --config flag is mandatory');
       const file = await readConfigFile(call, true);
       if (file.JoinConfiguration !== undefined) nodeOf(call, file.JoinConfiguration);

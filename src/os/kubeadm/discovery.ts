@@ -2,6 +2,7 @@
 // token. Models cmd/kubeadm/app/discovery.
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { hasFeature } from '../../api/features.ts';
 import { detachedSignature } from '../../api/detached-signature.ts';
 import { connect } from '../../client/component-client.ts';
 import type { RestClient } from '../../client/contract.ts';
@@ -12,6 +13,7 @@ import { klogLine } from '../../lib/klog.ts';
 import { SECOND } from '../../lib/time.ts';
 import { parseCertificate } from '../../lib/x509/issued-certificate.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
+import { warnOfMissing } from '../../unix/commands/refuse.ts';
 import { unless } from './api.ts';
 import { isFailure, KubeadmError, wrap, type Call, type Run } from './call.ts';
 import type { ConfigFile } from './config-file.ts';
@@ -49,6 +51,8 @@ export async function discover(
   const found = await wrap("couldn't validate the identity of the API Server", () =>
     file === undefined ? byToken(run, bootstrapToken) : byFile(run, file.kubeConfigPath ?? ''),
   );
+  if (run.flags.int('v', 0) > 0 && hasFeature(run.release, 'KubeadmLogsDiscoveredCA'))
+    await warnOfMissing(run.task, "logging the CA certificate's details");
   if (token) return { ...found, tls: { authorities: found.tls.authorities }, token };
   if (found.token !== undefined || found.tls.credentials !== undefined) return found;
   throw new KubeadmError(

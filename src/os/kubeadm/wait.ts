@@ -17,33 +17,43 @@ const REQUEST_TIMEOUT = 10 * SECOND;
 /** The time that a request at the deadline gets. */
 const LAST_ATTEMPT = 5 * MILLISECOND;
 
-/** Repeats an attempt until it succeeds, and throws its last error at the timeout. An attempt that succeeds at once leaves no note. */
-export async function waitFor<T>(
+/** Repeats an attempt until it succeeds, and throws its last error at the timeout. */
+export async function poll<T>(
   task: Task,
-  { interval = RETRY_INTERVAL, ...wait }: Wait,
+  timeout: Micros,
   attempt: () => Promise<T>,
+  interval = RETRY_INTERVAL,
 ): Promise<T> {
   const { env } = task;
-  const deadline = env.uptime() + wait.timeout;
+  const deadline = env.uptime() + timeout;
+  for (;;) {
+    try {
+      return await task.wait(attempt());
+    } catch (error) {
+      if (!isFailure(error) || env.uptime() >= deadline) throw error;
+    }
+    await task.sleep(Math.min(interval, deadline - env.uptime()));
+  }
+}
+
+/** Notes in the trace what kubeadm is waiting for, unless the action ends within `delay`. */
+export async function noteWait<T>({ env }: Task, wait: Wait, action: () => Promise<T>, delay = 0): Promise<T> {
   let isNoted = false;
-  const cancel = env.after(RETRY_INTERVAL / 2, () => {
+  const cancel = env.after(delay, () => {
     isNoted = true;
     env.trace({ type: 'kubeadm.wait', state: 'waiting', ...wait });
   });
   try {
-    for (;;) {
-      try {
-        return await task.wait(attempt());
-      } catch (error) {
-        if (!isFailure(error) || env.uptime() >= deadline) throw error;
-      }
-      await task.sleep(Math.min(interval, deadline - env.uptime()));
-    }
+    return await action();
   } finally {
     cancel();
     if (isNoted) env.trace({ type: 'kubeadm.wait', state: 'ended', ...wait });
   }
 }
+
+/** Polls with a note in the trace. An attempt that succeeds at once leaves none. */
+export const waitFor = <T>(task: Task, { interval, ...wait }: Wait, attempt: () => Promise<T>): Promise<T> =>
+  noteWait(task, wait, () => poll(task, wait.timeout, attempt, interval), RETRY_INTERVAL / 2);
 
 /** Prints the outcome after `subject`, and returns the last error if the server never became healthy. */
 async function checkHealth(task: Task, subject: string, wait: Wait, url: string): Promise<string | undefined> {

@@ -61,7 +61,9 @@ it(
   async () => {
     expect(await cluster.type('nc -zv -w 2 k8s-api 6443')).toContain('Connection refused');
     expect(await cluster.type('kubectl get nodes')).toContain('localhost:8080 was refused');
-    for (const [, block = ''] of readPage('kubeadm.md').matchAll(/^```sh\n([^]*?)\n```/gm))
+    // upgrade.full.test.ts runs the rest of the page.
+    const [creation = ''] = readPage('kubeadm.md').split('## Upgrade a cluster');
+    for (const [, block = ''] of creation.matchAll(/^```sh\n([^]*?)\n```/gm))
       for (const line of block.split('\n')) await succeeds(line);
     expect(await cluster.type('kubectl get nodes -o name')).toBe('node/cp-1\nnode/worker-1\n');
     await succeeds('helm list');

@@ -39,6 +39,7 @@ const PRINTED = {
 const FUNCTIONS = String.raw`
 await() { timeout $1 bash -c "until $2; do sleep 1; done" > /dev/null 2>&1; }
 containers() { crictl ps -a | awk 'NR > 1 { print $(NF-1), $(NF-5) }' | sort | grep . || echo no containers; }
+use() { v=$1; shift; url=https://pkgs.k8s.io/core:/stable:/v$(echo $v | cut -d. -f1,2)/deb; key=/etc/apt/keyrings/k8s.gpg; curl -fsSL $url/Release.key | gpg --dearmor > $key; echo "deb [signed-by=$key] $url/ /" > /etc/apt/sources.list.d/kubernetes.list; { apt-get update; for p in "$@"; do apt-get install -y --allow-downgrades "$p=$v-*"; done; } > /dev/null; }
 cni_by_hand() { echo '{"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "ptp", "ipam": {"type": "host-local", "subnet": "'$1'", "routes": [{"dst": "0.0.0.0/0"}]}}]}' | tee /etc/cni/net.d/10-pods.conflist; }
 `
   .trim()
@@ -65,6 +66,7 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
   [/(jws-kubeconfig-).*/, '$1<signature>'],
   [/-[b-df-hj-np-tv-xz24-9]{5,10}\b/g, '-<id>'],
   [/\d{4}-\d\d-\d\d[T-][\d:-]{8}Z?|\w{3} \d\d, \d{4} \d\d:\d\d UTC/g, '<time>'],
+  [/(kubeadm-upgraded-manifests|kubeadm-kubelet-config|upgrade-health-check-)(?:\d+|-<time>)/, '$1<id>'],
   [/(healthy after )\S+/, '$1<duration>'],
   // Ages in tables, but not the settings in YAML or kubeadm's timeouts.
   [/(?<!: |up to |lameduck )(?<=^| |\()(?:\d+m)?\d+[sm](?= |$)/g, '<age>'],
@@ -104,9 +106,14 @@ export class BareMachines {
     return output.replace(/(?<=.)(?=\[exit \d+\]\n$)/, '\n');
   }
 
-  /** Returns the differences that aren't declared (`-` real, `+` ours) and the declared ones that didn't occur. */
-  async replay(file: string, declared: readonly Difference[] = []): Promise<string> {
-    const text = readFileSync(new URL(file, import.meta.url), 'utf8');
+  /** Returns the differences that aren't declared (`-` real, `+` ours) and the declared ones that didn't occur. `versions` maps recorded versions to ours. */
+  async replay(
+    file: string,
+    declared: readonly Difference[] = [],
+    versions: Readonly<Record<string, string>> = { '1.34.3': '1.35.0' },
+  ): Promise<string> {
+    const recording = readFileSync(new URL(file, import.meta.url), 'utf8');
+    const text = recording.replace(/\d+(?:\.\d+)+/g, (version) => versions[version] ?? version);
     const unused = new Set(declared);
     const report: string[] = [];
     for (const [, line = '', host = '', mode, recorded = '', output, code, seconds] of text.matchAll(STEP)) {
@@ -119,7 +126,7 @@ export class BareMachines {
       if (explains(({ skip }) => skip)) continue;
       explains(({ replace }) => replace && recorded.replace(...replace) !== recorded);
       const command = known.reduce((typed, { replace }) => (replace ? typed.replace(...replace) : typed), recorded);
-      const ours = await this.run(host, command.replaceAll('1.34.3', '1.35.0'));
+      const ours = await this.run(host, command);
       await this.cluster.runFor(Math.min(Number(seconds) * SECOND, MAX_PAUSE));
       const shown = mode === '~' && ours.endsWith('[exit 0]\n') ? '[exit 0]' : ours;
       const isUnordered = (printed: string): boolean => explains(({ unordered }) => unordered?.test(printed));

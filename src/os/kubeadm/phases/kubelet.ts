@@ -47,7 +47,7 @@ export function writeKubeletFlags(run: Run, registerTaints = false): Promise<voi
     run,
     'environment file with flags',
     KUBELET_FLAGS,
-    kubeletFlagsText(withExtraArgs(flags, kubeletExtraArgs)),
+    kubeletFlagsText(withExtraArgs(run.release, flags, kubeletExtraArgs)),
   );
 }
 

@@ -9,6 +9,7 @@ import { runLine } from '../../run-line.ts';
 import { failureOf, KUBERNETES, KubeadmError, readFile, syncDisk, wrap } from '../call.ts';
 import { checkMajority, findEndpoints } from '../etcd-membership.ts';
 import { writeManifest } from '../phases/manifests.ts';
+import { noteWait } from '../wait.ts';
 import { timestampedDirectory, type Upgrade } from './run.ts';
 import { StaticPodUpgrade } from './static-pods.ts';
 import { imageTag, isOlder } from './versions.ts';
@@ -80,7 +81,12 @@ async function upgradeEtcd(run: Upgrade, upgrade: StaticPodUpgrade, dataDir: str
   } else await print(`Failed to upgrade etcd: ${error}`);
   // Upstream also copies the backup into a subdirectory of the data directory, where etcd never reads it.
   await print('Waiting for previous etcd to become available');
-  if (!(await becomesAvailable(run, endpoints)))
+  const timeout = ETCD_ATTEMPTS * (run.node.timeouts.etcdAPICall + ETCD_RETRY_INTERVAL);
+  if (
+    !(await noteWait(run.task, { target: 'rollback', address: 'etcd', timeout }, () =>
+      becomesAvailable(run, endpoints),
+    ))
+  )
     throw new KubeadmError(
       `fatal error rolling back local etcd cluster manifest, the backup of etcd database is stored here:(${backup}): ${ETCD_TIMEOUT_ERROR}`,
     );

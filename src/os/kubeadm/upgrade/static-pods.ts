@@ -6,9 +6,10 @@ import { manifestText, type StaticPod } from '../../../kubeadm/static-pods.ts';
 import { formatDuration } from '../../../lib/duration.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { parseYaml } from '../../../lib/yaml/index.ts';
+import { MILLISECOND, type Micros } from '../../../sim/env.ts';
 import { aggregate, failureOf, KubeadmError, readFile, syncDisk, wrap, writeFile } from '../call.ts';
 import { renewCertificate } from '../certificates.ts';
-import { waitFor } from '../wait.ts';
+import { noteWait, poll, waitFor } from '../wait.ts';
 import { componentPods, temporaryDirectory, timestampedDirectory, type Upgrade } from './run.ts';
 
 const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
@@ -24,6 +25,7 @@ export class StaticPodUpgrade {
   readonly #backupDirectory: string;
   readonly #run: Upgrade;
   readonly #client: RestClient;
+  readonly #timeout: Micros;
   /** The hash of each mirror Pod before the upgrade. */
   readonly #hashes = new Map<string, string | undefined>();
   readonly #backedUp = new Set<string>();
@@ -31,12 +33,14 @@ export class StaticPodUpgrade {
   constructor(run: Upgrade, client: RestClient) {
     this.#run = run;
     this.#client = client;
+    this.#timeout = run.node.timeouts.upgradeManifests;
     this.stagingDirectory = temporaryDirectory(run, 'kubeadm-upgraded-manifests');
     this.#backupDirectory = timestampedDirectory(run, 'kubeadm-backup-manifests');
   }
 
   async stage(pod: StaticPod): Promise<void> {
-    this.#hashes.set(pod.component, await this.#poll('api', () => this.#fetchHash(pod.component)));
+    const wait = { target: 'api', address: this.#run.connection.server, timeout: this.#timeout } as const;
+    this.#hashes.set(pod.component, await waitFor(this.#run.task, wait, () => this.#fetchHash(pod.component)));
     writeFile(this.#run, this.#stagedPath(pod.component), manifestText(pod));
   }
 
@@ -56,12 +60,16 @@ export class StaticPodUpgrade {
       );
       this.#move(current, backup);
       this.#backedUp.add(component);
+      // The kubelet restarts an unchanged Pod only if it sees the manifest disappear.
+      if (!isChanged) await this.#run.task.env.sleep(2 * MILLISECOND);
       this.#move(this.#stagedPath(component), current);
       await syncDisk(this.#run, 'fsync');
       await this.#print('Waiting for the kubelet to restart the component');
-      await this.#print(`This can take up to ${formatDuration(this.#run.node.timeouts.upgradeManifests)}`);
-      if (isChanged) await this.#waitForNewHash(component);
-      await this.#waitForRunningPods(component);
+      await this.#print(`This can take up to ${formatDuration(this.#timeout)}`);
+      await noteWait(this.#run.task, { target: 'upgrade', address: component, timeout: this.#timeout }, async () => {
+        if (isChanged) await this.#waitForNewHash(component);
+        await this.#waitForRunningPods(component);
+      });
     });
     await this.#print(`Component "${component}" upgraded successfully!`);
   }
@@ -103,11 +111,11 @@ export class StaticPodUpgrade {
   }
 
   #waitForNewHash(component: string): Promise<void> {
-    const { name, timeouts } = this.#run.node;
-    return this.#poll('static-pod', async () => {
+    const { name } = this.#run.node;
+    return poll(this.#run.task, this.#timeout, async () => {
       if ((await this.#fetchHash(component)) !== this.#hashes.get(component)) return;
       throw new KubeadmError(
-        `static Pod hash for component ${component} on Node ${name} did not change after ${formatDuration(timeouts.upgradeManifests)}: context deadline exceeded`,
+        `static Pod hash for component ${component} on Node ${name} did not change after ${formatDuration(this.#timeout)}: context deadline exceeded`,
       );
     });
   }
@@ -115,7 +123,7 @@ export class StaticPodUpgrade {
   /** kubeadm checks only the phase, so a Pod whose container keeps crashing passes. */
   #waitForRunningPods(component: string): Promise<void> {
     let count: number | undefined;
-    return this.#poll('static-pod', async () => {
+    return poll(this.#run.task, this.#timeout, async () => {
       const pods = await componentPods(this.#client, component);
       if (pods.length !== count)
         await this.#run.task.print(`[apiclient] Found ${pods.length} Pods for label selector component=${component}\n`);
@@ -137,11 +145,6 @@ export class StaticPodUpgrade {
     const read = (path: string) =>
       wrap(`failed to read manifest for "${path}"`, () => parseYaml(readFile(this.#run, path)));
     return !deepEqual(await read(manifestPath(component)), await read(this.#stagedPath(component)));
-  }
-
-  #poll<T>(target: 'api' | 'static-pod', attempt: () => Promise<T>): Promise<T> {
-    const { task, connection, node } = this.#run;
-    return waitFor(task, { target, address: connection.server, timeout: node.timeouts.upgradeManifests }, attempt);
   }
 
   #move(from: string, to: string): void {
