@@ -26,17 +26,18 @@ const CHANGES: Readonly<Partial<Record<MinorVersion, SettingChanges>>> = {
         DRAResourceClaimGranularStatusAuthorization DeclarativeValidationBeta ExtendWebSocketsToKubelet
         InPlacePodLevelResourcesVerticalScaling InPlacePodVerticalScalingInitContainers
         MutablePodResourcesForSuspendedJobs MutableSchedulingDirectivesForSuspendedJobs MutatingAdmissionPolicy
-        NodeDeclaredFeatures RelaxedServiceNameValidation ReloadKubeletClientCAFile ResourceHealthStatus
+        NodeDeclaredFeatures RelaxedServiceNameValidation ResourceHealthStatus
         ResourceHealthStatusMessage RestartAllContainersOnContainerExits ServiceCIDRStatusFieldWiping
         StaleControllerConsistencyDaemonSet StaleControllerConsistencyJob StaleControllerConsistencyReplicaSet
         StaleControllerConsistencyStatefulSet StrictIPCIDRValidation UnknownVersionInteroperabilityProxy
         UnlockWhileProcessingFIFO WatchCacheInitializationPostStartHook`,
-      // PLEGOnDemandRelist is on upstream. It is here because enabling it has to warn.
+      // Upstream enables PLEGOnDemandRelist and ReloadKubeletClientCAFile. They aren't simulated, so asking for them has to warn.
       off: `
         CRIListStreaming ControllerManagerReleaseLeaderElectionLockOnExit DRAListTypeAttributes
         DRANodeAllocatableResources DRAResourcePoolStatus DRAWorkloadResourceClaims ImageVolumeWithDigest
         ManifestBasedAdmissionControlConfig MaxUnavailableStatefulSet NativeHistograms PLEGOnDemandRelist
-        PersistentVolumeClaimUnusedSinceTime PodLevelResourceManagers PodsAPI SchedulerAsyncAPICalls ShardedListAndWatch
+        PersistentVolumeClaimUnusedSinceTime PodLevelResourceManagers PodsAPI
+        ReloadKubeletClientCAFile SchedulerAsyncAPICalls ShardedListAndWatch
         TopologyAwareWorkloadScheduling WorkloadAwarePreemption WorkloadWithJob`,
       locked: `
         CSIServiceAccountTokenSecrets DRAAdminAccess DeclarativeValidation DisableNodeKubeProxyVersion

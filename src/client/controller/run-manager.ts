@@ -1,3 +1,4 @@
+import { unservedPath } from '../unserved-path.ts';
 import { imageRelease } from '../../api/releases.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Flags } from '../../lib/flags.ts';
@@ -124,7 +125,7 @@ function serveHealth(env: Env, flags: Flags, port: number): void {
   serveHttp(env, address, (exchange) => {
     const path = exchange.request.path.split('?')[0] ?? '';
     if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(200, 'ok');
-    else exchange.respond(404, '404 page not found');
+    else exchange.respond(...unservedPath(imageRelease(env), path, '404 page not found'));
   });
 }
 

@@ -1,3 +1,4 @@
+import { unservedPath } from '../../client/unserved-path.ts';
 import { imageRelease } from '../../api/releases.ts';
 import { Ports } from '../../api/ports.ts';
 import { argvOf, parseFlags, type Flags } from '../../lib/flags.ts';
@@ -96,6 +97,6 @@ function serveHealth(env: Env, address: string, informers: Informers): void {
     const path = exchange.request.path.split('?')[0];
     if (path === '/readyz' && !isSynced) exchange.respond(500, NOT_SYNCED);
     else if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(200, 'ok');
-    else exchange.respond(404, '404 page not found\n');
+    else exchange.respond(...unservedPath(imageRelease(env), exchange.request.path));
   });
 }

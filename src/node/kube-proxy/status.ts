@@ -1,3 +1,5 @@
+import { imageRelease } from '../../api/releases.ts';
+import { unservedPath } from '../../client/unserved-path.ts';
 import { Ports } from '../../api/ports.ts';
 import { Histogram, metricsText, type MetricFamily } from '../../lib/metrics-text.ts';
 import { formatTime } from '../../lib/time.ts';
@@ -63,7 +65,7 @@ export function serveStatus(env: Env, statistics: Statistics): void {
     if (request.path === '/proxyMode') respond(200, 'iptables');
     else if (request.path === '/healthz') respond(200, 'ok');
     else if (request.path === '/metrics') respond(200, metricsText(families(statistics)));
-    else respond(404, '404 page not found\n');
+    else respond(...unservedPath(imageRelease(env), request.path));
   });
 }
 

@@ -1,3 +1,4 @@
+import { unservedPath } from '../../../client/unserved-path.ts';
 import { unescapeUrl } from '../../../lib/url.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { Ports } from '../../../api/ports.ts';
@@ -66,7 +67,9 @@ function route(kubelet: Kubelet, workers: PodWorkers, exchange: Exchange): void 
     case 'portForward':
       return portForward(kubelet, exchange, rest, query);
     default:
-      return exchange.respond(404, '404 page not found\n', { 'content-type': 'text/plain; charset=utf-8' });
+      return exchange.respond(...unservedPath(kubelet.config.release, path), {
+        'content-type': 'text/plain; charset=utf-8',
+      });
   }
 }
 
