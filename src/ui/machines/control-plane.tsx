@@ -22,6 +22,8 @@ const ROWS: Readonly<Record<string, readonly [name: string, job: string]>> = {
   kubelet: ['kubelet', 'runs these parts'],
 };
 
+const LOW_ROW = 38;
+
 /** The first column. A row's job gives way to news about it, or to the state of its selected replica. */
 export function RowLabels({ layout, view, selected }: { layout: Layout; view: MapView; selected: string }): ReactNode {
   const { table } = layout;
@@ -35,7 +37,7 @@ export function RowLabels({ layout, view, selected }: { layout: Layout; view: Ma
           key={program}
           className={css.label}
           data-row={program}
-          data-low={table.rowHeight < 38 || undefined}
+          data-low={table.rowHeight < LOW_ROW || undefined}
           style={boxStyle({ ...table, y: y - table.rowHeight / 2, height: table.rowHeight })}
         >
           <b translate={ROWS[program]?.[0] === program ? 'no' : undefined}>{ROWS[program]?.[0]}</b>
@@ -102,6 +104,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
             key={program}
             className={css.cell}
             style={{ top: y - place.y - rowHeight / 2, height: rowHeight }}
+            data-low={rowHeight < LOW_ROW || undefined}
             data-leads={part.role === 'leader'}
             {...partProps(host, program, part, marks)}
           >
