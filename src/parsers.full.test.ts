@@ -1,7 +1,7 @@
 import { loadRegexps } from './lib/late-regexp.ts';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compile } from './api/cel/check.ts';
+import { compile, PATCH_TYPES } from './api/cel/check.ts';
 import { evaluate as evaluateCel } from './api/cel/evaluate.ts';
 import { nextTime, parseSchedule, ScheduleError } from './api/cron-schedule.ts';
 import { FieldSelectorError, parseFieldSelector } from './api/field-selector.ts';
@@ -77,7 +77,7 @@ const runTemplate = (text: string): string => renderTemplate(parseTemplate(text)
 const runPromql = (text: string): unknown => evaluatePromql(parsePromql(text), { select: () => [] }, 0);
 
 function runCel(text: string): unknown {
-  const compiled = compile(text, new Map(), true);
+  const compiled = compile(text, new Map([[PATCH_TYPES, { type: 'dyn' }]]), true);
   return 'problem' in compiled ? compiled.problem : evaluateCel(compiled, new Map());
 }
 
@@ -200,7 +200,7 @@ const LANGUAGES: readonly Language[] = [
     'CEL',
     runCel,
     [],
-    '(·)·[·]·{·}·1·1.5·"a"·"·\\U·true·x·.·,·:·?·!·-·+·/·==·&&· in ·.all(x,·.matches(·size(·quantity(·dyn(',
+    '(·)·[·]·{·}·1·1.5·"a"·"·\\U·true·x·.·,·:·?·!·-·+·/·==·&&· in ·.all(x,·.matches(·size(·quantity(·dyn(·Object{·JSONPatch{op:',
   ],
   [
     'PromQL',

@@ -1,7 +1,7 @@
 // Models Kubernetes' libraries for IP addresses and ranges.
-import { formatIpv4, parseIpv4 } from '../../../lib/ipv4.ts';
+import { formatIpv4 } from '../../../lib/ipv4.ts';
 import { quote } from '../../status.ts';
-import { isCidr, isIP, isIPv4 } from '../../validation/ip.ts';
+import { addressValue, isCidr, isIP, isIPv4 } from '../../validation/ip.ts';
 import { CelError, Opaque, succeeds, type Functions } from '../values.ts';
 
 export const IP = 'net.IP';
@@ -16,13 +16,8 @@ type Cidr = Opaque<Address & { readonly prefix: number }>;
 
 /** The text must be a valid address. */
 function read(text: string): Address {
-  if (isIPv4(text)) return { bits: 32, value: BigInt((parseIpv4(text) ?? 0) >>> 0) };
-  const digitsOf = (group: string): string =>
-    group.includes('.') ? read(group).value.toString(16).padStart(8, '0') : group.padStart(4, '0');
-  const [head = '', tail = ''] = text
-    .split('::')
-    .map((half) => (half === '' ? '' : half.split(':').map(digitsOf).join('')));
-  const value = BigInt(`0x${head}${tail.padStart(32 - head.length, '0')}`);
+  const value = addressValue(text);
+  if (isIPv4(text)) return { bits: 32, value };
   if (value >> 32n === 0xffffn) throw new CelError(`IPv4-mapped IPv6 address ${quote(text)} is not allowed`);
   return { bits: 128, value };
 }

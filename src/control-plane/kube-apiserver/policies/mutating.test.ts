@@ -78,6 +78,10 @@ describe('a mutating policy', () => {
     const pod = await mutate([apply(`Object{metadata: Object.metadata{namespace: 'default'}, spec: ${spec}}`)]);
     expect(pod.spec).toMatchObject({ hostname: 'web', containers: [{ image: 'nginx', workingDir: 'A{b: c}' }] });
     expect(pod.spec.subdomain).toBeUndefined();
+    const cutaway = harness.clock.notes.findLast((note) => note.type === 'api.stages');
+    expect(cutaway?.stages.flatMap(({ facts }) => facts)).toContain(
+      'MutatingAdmissionPolicy: spec.containers.workingDir, spec.hostname',
+    );
   });
 
   it.each([

@@ -4,6 +4,7 @@ import { customOf } from '../../../api/custom-type.ts';
 import { DecodeError } from '../../../api/decode.ts';
 import { isField, itemOf, memberOf, type Structure } from '../../../api/managed-fields/structure.ts';
 import { mergeApplied, problemsOf } from '../../../api/managed-fields/typed.ts';
+import type { KubernetesRelease } from '../../../api/releases.ts';
 import { internalError } from '../../../api/status.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import { deepEqual, isObject } from '../../../lib/json.ts';
@@ -24,7 +25,7 @@ export async function applyMutation(
   const custom = customOf(type);
   const value = isJsonPatch
     ? applyOperations(body, patch)
-    : mergeConfiguration(custom?.structure ?? { form: 'struct', type: type.type }, body, patch);
+    : mergeConfiguration(custom?.structure ?? { form: 'struct', type: type.type }, body, patch, target.server.release);
   if (deepEqual(value, body)) return object;
   try {
     return await decodeMutated(target, value, object, custom === undefined ? 'Strict' : 'Ignore');
@@ -53,10 +54,15 @@ function applyOperations(body: object, patch: Patch): unknown {
   }
 }
 
-function mergeConfiguration(root: Structure, body: object, configuration: unknown): unknown {
+function mergeConfiguration(
+  root: Structure,
+  body: object,
+  configuration: unknown,
+  release: KubernetesRelease,
+): unknown {
   if (!isObject(configuration))
     throw new MutationError('unsupported return type from ApplyConfiguration expression: null_type');
-  const problems = problemsOf(root, configuration);
+  const problems = problemsOf(root, configuration, release);
   if (problems.length > 0) {
     const text = problems.length === 1 ? problems.join() : ['errors:', ...problems].join('\n  ');
     throw new MutationError(`error applying patch: failed to convert patch object to typed object: ${text}`);

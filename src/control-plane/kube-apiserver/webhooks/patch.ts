@@ -46,7 +46,7 @@ export async function decodeMutated(
 ): Promise<KubeObject> {
   const type = bodyTypeOf(kind, attributes.subresource);
   if (!isObject(value)) throw internalError('the patch makes no object');
-  const decoded = decodeAs(type, value);
+  const decoded = decodeAs(type, value, server.release);
   if (validation === 'Strict' && decoded.unknown.length > 0)
     throw new DecodeError(`strict decoding error: ${strictPatchProblems([], decoded.unknown).join(', ')}`);
   const members = { metadata: {}, ...decoded.value, apiVersion: apiVersionOf(type), kind: type.kind };
