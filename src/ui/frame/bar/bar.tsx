@@ -30,8 +30,9 @@ export function Bar(): ReactNode {
       <Transport />
       <div className={`${css.side} ${css.words}`}>
         <FailedChecks />
-        <Version />
-        <Threads />
+        <span className={css.threads}>
+          <Version /> · <Threads />
+        </span>
         <Clients />
         {/* The controls of branches load late, and draw themselves into this element. */}
         <div id="bar-tools" className={css.branches} />
@@ -67,12 +68,12 @@ function Clients(): ReactNode {
 
 function Version(): ReactNode {
   const { version, gitVersion } = useRelease();
-  return <span className={css.threads} title={`Kubernetes ${gitVersion}`} translate="no">{`v${version}`}</span>;
+  return <span title={`Kubernetes ${gitVersion}`} translate="no">{`v${version}`}</span>;
 }
 
 function Threads(): ReactNode {
   const threads = useTrace((state) => state.live.status.threads);
-  return <span className={css.threads}>{threads > 1 ? `${threads} threads` : '1 thread'}</span>;
+  return <span>{threads > 1 ? `${threads} threads` : '1 thread'}</span>;
 }
 
 /** The checks are about the simulation and not about the cluster's health, so the bar shows only failures. */
