@@ -63,6 +63,14 @@ function deployedWithout({ offSince, containers, objects }: Facts, host: string,
   return sortedSet(running.filter((pod) => (objects.get(PREFIX.pods + pod)?.createdAt ?? 0) > lostAt).map(nameIn));
 }
 
+/** The Pods that have kept running while their node's kubelet changed its version. */
+function undrainedPods(facts: Facts, start: string | undefined): string[] {
+  const survivors = [...facts.containers.values()].filter(
+    ({ pod, node, kubeletVersion }) => isPod(pod, start) && kubeletVersion !== facts.versionOf(node, 'kubelet'),
+  );
+  return sortedSet(survivors.map(({ pod }) => nameIn(pod)));
+}
+
 export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
   { usage: 'answering', ask: (facts, _, since) => addressesWhere(facts, since, true) },
   {
@@ -124,6 +132,7 @@ export const ACTIVITY_QUERIES: readonly NamedQuery[] = [
   },
   { usage: 'touched', ask: ({ chains }) => [...(chains.last?.programs ?? [])] },
   { usage: 'typed [WORDS]', ask: (facts, [text], since) => commandsOf(facts, text, since).length },
+  { usage: 'undrained [POD]', ask: (facts, [pod]) => undrainedPods(facts, pod) },
   {
     usage: 'visit-status [URL]',
     ask: (facts, [url], since) => visitsOf(facts, url, since).at(-1)?.status ?? 0,

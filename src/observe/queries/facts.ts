@@ -57,9 +57,11 @@ export class Facts implements Objects {
   readonly addresses = new Map<string, string>();
   /** The programs of the processes that have not ended. */
   readonly processes = new Map<ProcessId, string>();
+  /** The version that each component reported when it last started, by `MACHINE/PROGRAM`. */
+  readonly #componentVersions = new Map<string, string>();
   readonly members = new Map<string, Member>();
-  /** Running containers by id. */
-  readonly containers = new Map<string, Note<'container'>>();
+  /** Running containers by id, with the version of the kubelet that started them. */
+  readonly containers = new Map<string, Note<'container'> & { readonly kubeletVersion: string | undefined }>();
   readonly faults = new Map<string, Extract<TraceEvent, { kind: 'fault' }>>();
   /** The last revision that a process has seen, by `process resource`. */
   readonly beliefs = new Map<string, number>();
@@ -69,7 +71,8 @@ export class Facts implements Objects {
   readonly exits: Timed<{ readonly process: ProcessId; readonly program: string }>[] = [];
   readonly visits: Timed<Note<'internet'>>[] = [];
   readonly tally = new VisitTally();
-  visitors: Note<'visitors'>['visitors'] = [];
+  /** The recurring visitors after each change. */
+  readonly visitorChanges: Timed<Note<'visitors'>>[] = [];
   readonly loads = new Map<ProcessId, GroupLoad>();
   readonly requests: Timed<Note<'api.request'>>[] = [];
   readonly schedules: Timed<Note<'schedule'>>[] = [];
@@ -123,6 +126,10 @@ export class Facts implements Objects {
     return first < 0 || this.writes.slice(first).some(({ stored }) => stored.key.startsWith(prefix));
   }
 
+  versionOf(host: string, program: string): string | undefined {
+    return this.#componentVersions.get(`${host}/${program}`);
+  }
+
   #keep<T>(list: T[], record: T, bumpsVersion = true): void {
     if (list.push(record) > 2 * KEPT) list.splice(0, KEPT);
     if (bumpsVersion) this.version++;
@@ -173,7 +180,8 @@ export class Facts implements Objects {
       case 'raft.configuration':
         return this.#member(source, { members: note.members.map(({ name, address }) => name || address) });
       case 'container':
-        if (note.state === 'running') this.containers.set(note.id, note);
+        if (note.state === 'running')
+          this.containers.set(note.id, { ...note, kubeletVersion: this.versionOf(note.node, 'kubelet') });
         if (note.state === 'exited') this.containers.delete(note.id);
         this.version++;
         return;
@@ -191,7 +199,10 @@ export class Facts implements Objects {
         return this.#keep(this.visits, { ...note, at }, !note.regular || !isSpike);
       }
       case 'visitors':
-        this.visitors = note.visitors;
+        return this.#keep(this.visitorChanges, { ...note, at }, false);
+      case 'version':
+        this.#componentVersions.set(`${hostOf(source)}/${note.program}`, note.version);
+        this.version++;
         return;
       case 'api.request':
         return this.#keep(this.requests, { ...note, at });
@@ -245,6 +256,7 @@ export const READ: ReadonlySet<string> = new Set([
     'join',
     'load',
     'visitors',
+    'version',
     'balancer.backend',
     ...STORE_NOTES,
     'raft.role',

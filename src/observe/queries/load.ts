@@ -1,11 +1,11 @@
 // Queries about the present load: the visits of the last seconds, and the CPU of pods.
 import { outcomeOf, type VisitOutcome } from '../../api/visitors.ts';
-import { SECOND } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { RECENT_SECONDS } from '../model/fold-traffic.ts';
 import { totalLoad, type PodLoad } from '../selectors/load.ts';
 import { percentile, totalRateOf } from '../selectors/visit-figures.ts';
 import { isPod, visitsOf } from './activity.ts';
-import type { Facts } from './facts.ts';
+import { from, type Facts } from './facts.ts';
 import type { NamedQuery } from './query.ts';
 
 const recent = (facts: Facts, url?: string): Facts['visits'] =>
@@ -29,6 +29,15 @@ function loadOf({ containers, loads }: Facts, start: string | undefined): PodLoa
   return totalLoad(own.flatMap(({ node, id }) => loads.get(`${node}/${id}`) ?? []));
 }
 
+function rateAfter(change: Facts['visitorChanges'][number] | undefined, text = ''): number {
+  return totalRateOf(change?.visitors.filter(({ url }) => url.includes(text)) ?? []);
+}
+
+function lowestRate({ visitorChanges }: Facts, url: string | undefined, since: Micros): number {
+  const initial = visitorChanges.findLast(({ at }) => at < since);
+  return Math.min(...[initial, ...from(visitorChanges, since)].map((change) => rateAfter(change, url)));
+}
+
 export const LOAD_QUERIES: readonly NamedQuery[] = [
   {
     usage: 'attempt-rate [URL]',
@@ -39,6 +48,7 @@ export const LOAD_QUERIES: readonly NamedQuery[] = [
   { usage: 'cpu POD', ask: (facts, [pod]) => `${Math.round(loadOf(facts, pod).cpu)}m` },
   { usage: 'failed-percent [URL]', ask: percentOf('failed') },
   { usage: 'fast-percent [URL]', ask: percentOf('served') },
+  { usage: 'lowest-visit-rate [URL]', ask: (facts, [url], since) => lowestRate(facts, url, since) },
   { usage: 'queue POD', ask: (facts, [pod]) => loadOf(facts, pod).waiting },
   { usage: 'recent-p95 [URL]', isSpan: true, ask: timeAt(0.95) },
   { usage: 'recent-time [URL]', isSpan: true, ask: timeAt(0.5) },
@@ -46,6 +56,6 @@ export const LOAD_QUERIES: readonly NamedQuery[] = [
   { usage: 'throttled POD', ask: (facts, [pod]) => Math.round(loadOf(facts, pod).throttled / 10) },
   {
     usage: 'visit-rate [URL]',
-    ask: ({ visitors }, [text = '']) => totalRateOf(visitors.filter(({ url }) => url.includes(text))),
+    ask: ({ visitorChanges }, [url]) => rateAfter(visitorChanges.at(-1), url),
   },
 ];

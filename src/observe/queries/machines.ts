@@ -32,6 +32,15 @@ function apiServers({ addresses, backends, processes }: Facts): string[] {
   return sortedSet([...addresses].filter(([, ip]) => backends.has(`${ip}:${Ports.apiserver}`)).map(([host]) => host));
 }
 
+/** `version` may leave out the `v` and the patch number. */
+function hostsRunning(facts: Facts, name: string, version: string | undefined): string[] {
+  const processes = [...facts.processes].filter(([, program]) => program === name);
+  const hosts = sortedSet(processes.map(([process]) => hostOf(process)));
+  if (version === undefined) return hosts;
+  const normalized = (text = ''): string => `${text.replace(/^v/, '')}.`;
+  return hosts.filter((host) => normalized(facts.versionOf(host, name)).startsWith(normalized(version)));
+}
+
 export const MACHINE_QUERIES: readonly NamedQuery[] = [
   { usage: 'address MACHINE', ask: ({ addresses }, [host = '']) => addresses.get(host) ?? '' },
   { usage: 'api-servers', ask: apiServers },
@@ -73,9 +82,5 @@ export const MACHINE_QUERIES: readonly NamedQuery[] = [
     usage: 'machines-off',
     ask: ({ machines }) => sortedSet([...machines].filter(([, state]) => state === 'off').map(([host]) => host)),
   },
-  {
-    usage: 'running PROGRAM',
-    ask: ({ processes }, [name]) =>
-      sortedSet([...processes].filter(([, program]) => program === name).map(([process]) => hostOf(process))),
-  },
+  { usage: 'running PROGRAM [VERSION]', ask: (facts, [name = '', version]) => hostsRunning(facts, name, version) },
 ];
