@@ -1,4 +1,5 @@
 // The goal `survive`. A drill needs runs of its own, so the page, the checker and the grader run it and tell the judge.
+import type { MinorVersion } from '../api/releases.ts';
 import { manifestOfObject, ownObjects } from '../drill/own-objects.ts';
 import type { DrillInput, DrillResult, FailureName, FailureResult } from '../drill/result.ts';
 import type { Facts } from '../observe/queries/facts.ts';
@@ -29,11 +30,13 @@ export class DrillGoal {
   readonly #facts: Facts;
   readonly #file: string;
   readonly #only: readonly FailureName[];
+  readonly #version: MinorVersion;
   /** The Services at the start of the step. The learner must not hide one from the visitors. */
   readonly #services: readonly string[];
   #hashed = { version: -1, hash: 0 };
 
-  constructor(facts: Facts, file: string, only: readonly FailureName[]) {
+  constructor(facts: Facts, file: string, only: readonly FailureName[], version: MinorVersion) {
+    this.#version = version;
     this.#facts = facts;
     this.#file = file;
     this.#only = only;
@@ -45,7 +48,11 @@ export class DrillGoal {
   get input(): DrillInput {
     const objects = ownObjects(this.#facts);
     const manifests = objects.map((one) => JSON.stringify(manifestOfObject(one, objects), null, 2));
-    return { files: { 'application.yaml': manifests.join('\n---\n'), 'drill.yaml': this.#file }, only: this.#only };
+    return {
+      files: { 'application.yaml': manifests.join('\n---\n'), 'drill.yaml': this.#file },
+      only: this.#only,
+      kubernetesVersion: this.#version,
+    };
   }
 
   get hash(): number {

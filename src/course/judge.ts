@@ -6,6 +6,7 @@ import { fillPlaceholders, itemsOf, placeholdersIn, textOf, wordOf, type Value }
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { DrillGoal, failuresOf, type DrillVerdict } from './drill-goal.ts';
+import { startingVersion } from './kubernetes-version.ts';
 import { sayOf } from './findings.ts';
 import type { Caption, Expression, Lesson, Prediction, Step } from './lesson.ts';
 import { StepWatch, type StepContext, type GoalStatus, type StepResult } from './step-watch.ts';
@@ -143,7 +144,10 @@ export class Judge implements StepContext {
     this.#watch = undefined;
     this.#due = Infinity;
     const failures = failuresOf(step?.goal);
-    this.drill = failures.length > 0 ? new DrillGoal(this.facts, this.command(this.lesson.drill), failures) : undefined;
+    this.drill =
+      failures.length > 0
+        ? new DrillGoal(this.facts, this.command(this.lesson.drill), failures, startingVersion(this.lesson))
+        : undefined;
     if (step === undefined) return;
     // The record that ended the last step must not count again.
     const since = now + 1;

@@ -15,6 +15,14 @@ it.each(Object.entries(released))('work on the released %s still counts', (name,
   expect(outlineOf(parseLesson(text).lesson ?? expect.fail()), 'only its prose may change').toBe(outline);
 });
 
+it('accepts work on the wording of 0.7.0', () => {
+  const hashes: Record<string, string> = JSON.parse(read('../verification/recordings/0.7.0/lesson-hashes.json'));
+  const lost = Object.entries(hashes).filter(
+    ([name, hash]) => !isVersionOf(lessonTextFor(read(`../lessons/${name}`), '1.35'), hash),
+  );
+  expect(lost, 'add each hash to "replaces"').toEqual([]);
+});
+
 it('has no template whose braces Prettier has pulled apart', () => {
   const names = readdirSync(`${import.meta.dirname}/../lessons`).filter((name) => name.endsWith('.md'));
   expect(
