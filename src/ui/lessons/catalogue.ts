@@ -37,13 +37,16 @@ const VARIANTS = 3;
 const EXERCISES = COURSE.filter(({ kind }) => kind === 'exercise');
 /** Shared links must keep their exercise, so only seeds that nobody is likely to have typed choose among the later ones too. */
 const FIRST_EDITION = { lastSeed: 900_000_000, exercises: 20 };
-const SECOND_EDITION = { lastSeed: 900_001_000, lacks: ['no-pod-network', 'will-not-join'] };
+/** The first seed that can choose each of the exercises that were added since. */
+const FIRST_SEEDS: ReadonlyMap<string, number> = new Map([
+  ['no-pod-network', 900_001_001],
+  ['will-not-join', 900_001_001],
+  ['half-upgraded', 900_002_001],
+]);
 
 /** The exercise behind a surprise, and its own seed. */
 export function surpriseOf(seed: number): { readonly name: string; readonly seed: number } {
-  const exercises = EXERCISES.filter(
-    ({ name }) => seed > SECOND_EDITION.lastSeed || !SECOND_EDITION.lacks.includes(name),
-  );
+  const exercises = EXERCISES.filter(({ name }) => seed >= (FIRST_SEEDS.get(name) ?? 0));
   const count = seed <= FIRST_EDITION.lastSeed ? FIRST_EDITION.exercises : exercises.length;
   const { name, seed: first } = must(exercises[seed % count]);
   return { name, seed: first + (Math.floor(seed / count) % VARIANTS) };
@@ -51,7 +54,7 @@ export function surpriseOf(seed: number): { readonly name: string; readonly seed
 
 /** The seed of a surprise. It avoids the exercises with these names, unless that leaves none. */
 export function surpriseSeed(known: readonly string[]): number {
-  const seeds = Array.from({ length: 1_000 }, (_, i) => SECOND_EDITION.lastSeed + i + 1);
+  const seeds = Array.from({ length: 1_000 }, (_, i) => Math.max(...FIRST_SEEDS.values()) + i);
   const fresh = seeds.filter((seed) => !known.map(presentName).includes(surpriseOf(seed).name));
   const left = fresh.length > 0 ? fresh : seeds;
   return must(left[Math.floor(Math.random() * left.length)]);

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LATEST_VERSION } from '../../api/releases.ts';
+import { startingVersion } from '../../course/kubernetes-version.ts';
 import { parseLesson } from '../../course/parse.ts';
 import { assert } from '../../lib/assert.ts';
 import { entryNamed, surpriseOf, surpriseSeed, COURSE } from './catalogue.ts';
@@ -152,9 +154,16 @@ describe("a command in a lesson's text", () => {
 describe('the catalogue', () => {
   it('knows the earlier name of an exercise', () => expect(entryNamed('wrong-selector')?.name).toBe('no-answer'));
 
+  it('starts on the latest Kubernetes version, except where the task is to upgrade', () => {
+    const older = COURSE.filter((entry) => startingVersion(entry) !== LATEST_VERSION);
+    expect(older.map(({ name }) => name)).toEqual(['upgrade', 'half-upgraded']);
+  });
+
   it('surprises with an exercise that is left, and with any when none is', () => {
     const all = COURSE.filter(({ kind }) => kind === 'exercise').map(({ name }) => name);
-    expect(all).toHaveLength(23);
+    expect(all).toHaveLength(24);
+    expect(surpriseOf(900_002_000).name).toBe('thrown-out');
+    expect(surpriseOf(surpriseSeed(all.filter((name) => name !== 'half-upgraded'))).name).toBe('half-upgraded');
     for (const seed of [39, 2019]) expect(surpriseOf(seed)).toEqual({ name: 'now-and-then', seed: 2 });
     expect(surpriseOf(surpriseSeed(['wrong-selector', ...all.slice(1, -1)])).name).toBe(all.at(-1));
     expect(all).toContain(surpriseOf(surpriseSeed(all)).name);

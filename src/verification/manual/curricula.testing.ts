@@ -24,7 +24,7 @@ export const CKAD: Curriculum = {
     ['Kustomize', 'debug-and-kustomize'],
   ],
   'Application observability and maintenance (15%)': [
-    ['Deprecated APIs', ''],
+    ['Deprecated APIs', 'upgrade'],
     ['Probes', 'services probes not-ready liveness-rush'],
     ['Monitoring from the command line', 'look-inside too-few-pods'],
     ['Container logs', 'look-inside stuck-at-start'],
@@ -79,7 +79,7 @@ export const CKA: Curriculum = {
     ['RBAC', 'permissions no-report'],
     ['Preparing machines for a cluster', 'kubeadm', 'Installing a container runtime'],
     ['Clusters with kubeadm', 'build-a-cluster kubeadm will-not-join'],
-    ['Cluster lifecycle', 'replace-member restore-backup drain-hangs', 'Upgrades'],
+    ['Cluster lifecycle', 'upgrade half-upgraded replace-member restore-backup drain-hangs'],
     ['A highly available control plane', 'api-servers etcd-leader majority replace-member high-availability'],
     ['Installing components with Helm and Kustomize', 'helm-releases debug-and-kustomize operator'],
     ['Extension interfaces: CNI, CSI and CRI', 'cri-cni-csi no-pod-network'],
