@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { initialVersion } from '../session/use-release.ts';
 import { Endpoint } from '../../cluster/topology.ts';
 import { typingOf } from '../commands/page-typing.ts';
 import { objectWithUid } from '../editor/edited-version.ts';
@@ -23,7 +24,7 @@ function clusterOf(run: Run): Cluster {
   const made: Cluster = {
     client: answeredInPause(createClusterClient(run), () => run.state.getState().session, reportUnexpected),
     server: `https://${Endpoint}`,
-    version: run.options.topology.version,
+    version: initialVersion(run),
     now: () => run.options.epoch + run.trace.getState().live.status.now,
     edit: () => Promise.resolve(undefined),
     type: (command) => runInTerminal(run, [command]),

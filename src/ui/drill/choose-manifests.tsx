@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react';
+import { initialVersion } from '../session/use-release.ts';
 import { ownObjects } from '../../drill/own-objects.ts';
 import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { objectOf } from '../../observe/store/stored.ts';
@@ -71,8 +72,8 @@ function Source(props: { readonly title: string; readonly text: string; readonly
 }
 
 /** The laptop's files as the editor shows them. The user's newest file comes last. */
-function editorFiles({ work, options }: Run, below = samplesFor(options.topology.version)): Files {
-  const { files, drafts } = work.state.getState();
+function editorFiles(run: Run, below = samplesFor(initialVersion(run))): Files {
+  const { files, drafts } = run.work.state.getState();
   return new Map([...visibleFiles(files, below), ...drafts].filter(([path]) => !/^[./]/.test(path)));
 }
 

@@ -1,4 +1,7 @@
 // Opens and closes the drill's screen.
+import type { MinorVersion } from '../../api/releases.ts';
+import { servedRelease } from '../../observe/selectors/component-versions.ts';
+import { initialVersion } from '../session/use-release.ts';
 import type { DrillInput } from '../../drill/result.ts';
 import type { Page } from '../session/page.ts';
 import { useGuide } from '../stores/guide.ts';
@@ -13,7 +16,7 @@ export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): voi
   keepDrills();
   const { watched, isOpen } = useDrill.getState();
   watched?.leave();
-  useDrill.setState({ isOpen: true, clusterVersion: () => page.state.getState().run?.options.topology.version });
+  useDrill.setState({ isOpen: true, clusterVersion: () => clusterVersion(page) });
   // In a class, an address with a value would take a student out of the teacher's run.
   markAddress(document.querySelector('meta[name="kubarium-class"]') === null);
   if (!isOpen) void restRun(page);
@@ -25,6 +28,11 @@ export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): voi
     stop();
     useDrill.setState({ host: undefined });
   });
+}
+
+function clusterVersion(page: Page): MinorVersion | undefined {
+  const { run } = page.state.getState();
+  return run && (servedRelease(run.trace.getState().model.world)?.version ?? initialVersion(run));
 }
 
 /** Opens `#drill=`, `#drill=shop` or a shared link. */

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, type ReactNode, type RefObject } from 'react';
+import { initialVersion } from '../session/use-release.ts';
 import type { Files } from '../session/laptop-files.ts';
 import { useRun } from '../session/use-run.ts';
 import type { ChartFile } from './chart-file.ts';
@@ -20,7 +21,7 @@ const EXPLANATION =
 
 export function ChartPreview({ file, files, drafts, source, editor }: Props): ReactNode {
   const now = Math.floor(useRun().options.epoch / 1_000);
-  const { version } = useRun().options.topology;
+  const version = initialVersion(useRun());
   const request = useMemo(
     () => ({ file, files: new Map([...files, ...drafts, [file.path, source]]), now, version }),
     [file, files, drafts, source, now, version],

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
+import { initialVersion } from '../session/use-release.ts';
 import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { applyCommand } from './apply-command.ts';
 import { chartFileOf, fromHome } from './chart-file.ts';
@@ -39,7 +40,7 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const [file, setFile] = useOpenFile();
   const disk = useStore(run.work.state, (state) => state.files);
   const drafts = useStore(run.work.state, (state) => state.drafts);
-  const files = useMemo(() => visibleFiles(disk, samplesFor(run.options.topology.version)), [disk, run]);
+  const files = useMemo(() => visibleFiles(disk, samplesFor(initialVersion(run))), [disk, run]);
   const path = edit?.path ?? file;
   const saved = edit?.text ?? files.get(file) ?? '';
   const code = useCode(place, path, saved, syntaxOf(path, files));

@@ -1,12 +1,16 @@
 import { useMemo } from 'react';
-import { RELEASES, type KubernetesRelease } from '../../api/releases.ts';
+import { RELEASES, type KubernetesRelease, type MinorVersion } from '../../api/releases.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { servedRelease } from '../../observe/selectors/component-versions.ts';
+import type { Run } from './run.ts';
 import { useRun, useTrace } from './use-run.ts';
+
+/** The version that the machines came with. The laptop keeps it through an upgrade. */
+export const initialVersion = ({ options }: Run): MinorVersion => parseTopology(options.topology).version;
 
 /** The cluster's release at the displayed moment. Before any API server has run, it is the one that the machines came with. */
 export function useRelease(): KubernetesRelease {
-  const { topology } = useRun().options;
-  const initial = useMemo(() => RELEASES[parseTopology(topology).version], [topology]);
+  const run = useRun();
+  const initial = useMemo(() => RELEASES[initialVersion(run)], [run]);
   return useTrace(({ model }) => servedRelease(model.world) ?? initial);
 }
