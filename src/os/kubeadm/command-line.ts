@@ -23,10 +23,11 @@ const ALLOWED_WITH_CONFIG =
   /^(?:allow-.*|config|dry-run|force|help|ignore-preflight-errors|kubeconfig|node-name|output|print-.*|skip-.*|upload-certs|v)$/;
 
 export function readCommandLine(
-  argv: readonly string[],
+  args: readonly string[],
   table: string,
 ): Pick<Call, 'flags'> & { readonly words: readonly string[]; readonly ignored: readonly string[] } {
   const declared = declaredFlags(table);
+  const argv = [...args];
   const words: string[] = [];
   const ignored: string[] = [];
   const given: (readonly [name: string, value: string])[] = [];
@@ -45,7 +46,10 @@ export function readCommandLine(
         long === undefined ? `unknown shorthand flag: '${short}' in ${word}` : `unknown flag: --${long}`,
       );
     if (flag.isRefused) throw notSimulated(`the option --${flag.name}`);
-    const value = flag.takesValue ? (attached ?? argv[++at]) : boolText(attached ?? 'true');
+    // `-fy` stands for `-f -y`.
+    const isCombined = !flag.takesValue && /^-\w\w/.test(word);
+    if (isCombined) argv.splice(at + 1, 0, `-${word.slice(2)}`);
+    const value = flag.takesValue ? (attached ?? argv[++at]) : boolText(isCombined ? 'true' : (attached ?? 'true'));
     if (value === undefined) throw new KubeadmError(`flag needs an argument: ${word}`);
     if (!flag.takesValue && value !== 'true' && value !== 'false')
       throw new KubeadmError(
