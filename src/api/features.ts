@@ -20,8 +20,10 @@ const FEATURES = {
   ExternalIPsDeprecated: '1.36',
   /** A suspended Job's container resources can change. */
   MutablePodResourcesForSuspendedJobs: '1.36',
-  /** Custom resources must fit the formats int32 and float. */
+  /** Custom resources must fit the formats int32 and float, and an unknown format of any type gets a warning. */
   CRDNumericFormats: '1.36',
+  /** Applying a custom resource's status takes no ownership of its metadata. */
+  CustomStatusIgnoresMetadata: '1.36',
   /** Five DRA gates are on upstream. Their fields get the warnings in devices/warnings.ts. */
   DRABetaFields: '1.36',
   /** Writing a claim's status needs resourceclaims/binding or resourceclaims/driver. */
@@ -120,21 +122,21 @@ const FEATURES = {
   HelmMustToToml: '1.36',
 
   // kubeadm
-  // kube-controller-manager's manifest no longer mounts the FlexVolume folder.
+  /** kube-controller-manager's manifest no longer mounts the FlexVolume folder. */
   KubeadmFlexVolumeRemoved: '1.36',
-  // The API server's kubelet client is bound to system:kubelet-api-admin instead of being a cluster admin.
+  /** The API server's kubelet client is bound to system:kubelet-api-admin instead of being a cluster admin. */
   KubeadmKubeletAPIAdmin: '1.36',
-  // An upgrade's health check Job gets 60 s instead of 15 s.
+  /** An upgrade's health check Job gets 60 s instead of 15 s. */
   KubeadmLongerHealthCheck: '1.36',
-  // join and upgrade keep trying to read kubeadm-config for a minute.
+  /** join and upgrade keep trying to read kubeadm-config for a minute. */
   KubeadmConfigRetry: '1.36',
-  // extraArgs follow kubeadm's sorted flags in the user's order.
+  /** extraArgs follow kubeadm's sorted flags in the user's order. */
   KubeadmOrderedExtraArgs: '1.36',
-  // init calls its own API server, so the load balancer needn't work yet.
+  /** init calls its own API server, so the load balancer needn't work yet. */
   KubeadmInitLocalEndpoint: '1.36',
-  // `config validate` has --allow-deprecated-api.
+  /** `config validate` has --allow-deprecated-api. */
   KubeadmAllowDeprecatedAPI: '1.36',
-  // `join --v=1` logs the discovered CA, which isn't simulated.
+  /** `join --v=1` logs the discovered CA, which isn't simulated. */
   KubeadmLogsDiscoveredCA: '1.36',
 } as const satisfies Record<string, MinorVersion>;
 

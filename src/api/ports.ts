@@ -17,9 +17,6 @@ export const Ports = {
 
 export const ClusterDefaults = {
   clusterName: 'kubernetes',
-  kubernetesVersion: 'v1.35.0',
-  etcdVersion: '3.6.6',
-  coreDnsVersion: '1.13.1',
   podCidr: '10.244.0.0/16',
   nodeCidrMask: 24,
   serviceCidr: '10.96.0.0/12',

@@ -1,4 +1,4 @@
-import { IMPLIED_VERSION, RELEASES, type KubernetesRelease } from './releases.ts';
+import type { KubernetesRelease } from './releases.ts';
 
 /** The response to `GET /version`. */
 export const versionInfo = ({ minor, gitVersion, gitCommit, buildDate, goVersion }: KubernetesRelease) => ({
@@ -16,5 +16,3 @@ export const versionInfo = ({ minor, gitVersion, gitCommit, buildDate, goVersion
   compiler: 'gc',
   platform: 'linux/amd64',
 });
-
-export const VERSION = versionInfo(RELEASES[IMPLIED_VERSION]);

@@ -22,6 +22,7 @@ import {
   union,
 } from './field-set.ts';
 import { fieldSetOf, mergeApplied, problemsOf, withNamedFields, withoutFields } from './typed.ts';
+import { hasFeature } from '../features.ts';
 import type { KubernetesRelease } from '../releases.ts';
 
 /** The client that writes. */
@@ -50,6 +51,14 @@ const NOT_OWNED: FieldSet = {
     'f:selfLink': EMPTY_SET,
     'f:uid': EMPTY_SET,
   },
+};
+
+const USER_METADATA: FieldSet = {
+  'f:annotations': EMPTY_SET,
+  'f:finalizers': EMPTY_SET,
+  'f:labels': EMPTY_SET,
+  'f:managedFields': EMPTY_SET,
+  'f:ownerReferences': EMPTY_SET,
 };
 
 /** Above this number, the server merges the oldest updates. Models CapManagersManager. */
@@ -149,7 +158,11 @@ export function applyConfiguration(
 ): AppliedObject {
   checkConfiguration(kind, config, release);
   const base = live ?? emptyObject(kind);
-  const ignored = ignoredSet(kind, writer.subresource);
+  const ignoresMetadata =
+    writer.subresource === 'status' &&
+    customOf(kind) !== undefined &&
+    hasFeature(release, 'CustomStatusIgnoresMetadata');
+  const ignored = { ...ignoredSet(kind, writer.subresource), ...(ignoresMetadata && { 'f:metadata': USER_METADATA }) };
   const own = identify(kind, writer, 'Apply');
   const entries = entriesBeforeApply(kind, live, writer);
   const last = entries.find((entry) => isSame(entry, own));

@@ -24,7 +24,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   /** Texts of `Warning` headers for a create or an update. Pod templates have their own. */
   readonly warnings?: (object: T, isNew: boolean, release: KubernetesRelease) => string[];
   /** Texts of `Warning` headers about what an update adds. */
-  readonly updateWarnings?: (next: T, old: T) => string[];
+  readonly updateWarnings?: (next: T, old: T, release: KubernetesRelease) => string[];
 }
 
 export function specChanged(next: object, old: object): boolean {

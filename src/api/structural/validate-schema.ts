@@ -1,4 +1,6 @@
 // Checks the schema in a CustomResourceDefinition. Models apiextensions-apiserver/pkg/apis/apiextensions/validation.
+import { hasFeature } from '../features.ts';
+import type { KubernetesRelease } from '../releases.ts';
 import { forbiddenField, invalid, notSupported, type FieldError } from '../validation/field.ts';
 import { validateDefaults } from './default-schema.ts';
 import { formatCheckOf } from './formats.ts';
@@ -63,11 +65,18 @@ export function validateSchema(schema: Schema, path: string, hasStatus: boolean,
 }
 
 /** The formats of strings that the server does not check. */
-export function unknownFormats(schema: Schema): string[] {
+export function unknownFormats(schema: Schema, release: KubernetesRelease): string[] {
   const nodes = [...nodesOf({ schema, path: '', isRoot: true, parents: [], inMetadata: false, isNested: false })];
-  return nodes.flatMap(({ schema: { type, format } }) =>
-    type === 'string' && format !== undefined && formatCheckOf(format) === undefined ? [format] : [],
-  );
+  return nodes.flatMap(({ schema: { type, format } }) => {
+    const isChecked = type === 'string' || hasFeature(release, 'CRDNumericFormats');
+    return isChecked && format && !isKnownFormat(type, format) ? [format] : [];
+  });
+}
+
+function isKnownFormat(type: string | undefined, format: string): boolean {
+  if (type === 'integer') return format === 'int32' || format === 'int64';
+  if (type === 'number') return format === 'float' || format === 'double';
+  return (!type || type === 'string') && formatCheckOf(format) !== undefined;
 }
 
 function* nodesOf(node: SchemaNode): Generator<SchemaNode> {

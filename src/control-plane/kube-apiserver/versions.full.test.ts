@@ -204,6 +204,33 @@ describe('validation', () => {
       containing('with format int32 in size'),
     ]);
   });
+
+  it("warns about an unknown integer format, and keeps a status writer out of a custom resource's labels", async () => {
+    const openAPIV3Schema = { type: 'object', properties: { size: { type: 'integer', format: 'uint8' } } };
+    const version = {
+      name: 'v1',
+      served: true,
+      storage: true,
+      schema: { openAPIV3Schema },
+      subresources: { status: {} },
+    };
+    const spec = { group: 'a.io', scope: 'Cluster', names: { plural: 'ferns', kind: 'Fern' }, versions: [version] };
+    const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
+    const replies = await dryRun(definitions, named('ferns.a.io', spec));
+    expect(replies.map(({ headers }) => headers['warning'])).toEqual([undefined, containing('uint8')]);
+    await create(newer, definitions, named('ferns.a.io', spec));
+    await newer.advance(2 * SECOND);
+    const fern = (color: string) => ({
+      apiVersion: 'a.io/v1',
+      kind: 'Fern',
+      metadata: { name: 'a', labels: { color } },
+    });
+    await create(newer, '/apis/a.io/v1/ferns', fern('green'));
+    await newer.advance(SECOND);
+    const headers = { 'content-type': 'application/apply-patch+yaml' };
+    const applied = await both('PATCH', '/apis/a.io/v1/ferns/a/status?fieldManager=operator', fern('brown'), headers);
+    expect(applied.map(outcome)).toEqual([containing('conflict'), 'ok']);
+  });
 });
 
 describe('authorization', () => {

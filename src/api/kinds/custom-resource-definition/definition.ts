@@ -1,4 +1,5 @@
 // Models apiextensions-apiserver/pkg/registry/customresourcedefinition.
+import type { KubernetesRelease } from '../../releases.ts';
 import { deepClone } from '../../../lib/json.ts';
 import type { Mutable } from '../../defaults/mutable.ts';
 import { define } from '../../definition.ts';
@@ -36,15 +37,15 @@ export const customResourceDefinitionDefinition = define<CustomResourceDefinitio
     ...validateObjectMetaUpdate(next, old),
     ...validateNames(next.status?.acceptedNames ?? { plural: '', kind: '' }, 'status.acceptedNames'),
   ],
-  warnings: (definition, isNew) => (isNew ? formatWarnings(definition) : []),
-  updateWarnings(next, old) {
-    const known = new Set(formatWarnings(old));
-    return formatWarnings(next).filter((warning) => !known.has(warning));
+  warnings: (definition, isNew, release) => (isNew ? formatWarnings(definition, release) : []),
+  updateWarnings(next, old, release) {
+    const known = new Set(formatWarnings(old, release));
+    return formatWarnings(next, release).filter((warning) => !known.has(warning));
   },
 });
 
-function formatWarnings({ spec }: CustomResourceDefinition): string[] {
-  const formats = spec.versions.flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema ?? {}));
+function formatWarnings({ spec }: CustomResourceDefinition, release: KubernetesRelease): string[] {
+  const formats = spec.versions.flatMap(({ schema }) => unknownFormats(schema?.openAPIV3Schema ?? {}, release));
   return [...new Set(formats)].map((format) => `unrecognized format ${quote(format)}`);
 }
 

@@ -311,7 +311,9 @@ class Update {
     const texts =
       old === undefined || specChanged(object, old) ? warningsFor(kind, object, false, this.#server.release) : [];
     const added =
-      old !== undefined && this.#plan.subresource === '' && definitionOf(kind).updateWarnings?.(object, old);
+      old !== undefined &&
+      this.#plan.subresource === '' &&
+      definitionOf(kind).updateWarnings?.(object, old, this.#server.release);
     for (const text of texts.concat(added || [])) {
       this.#warned = true;
       this.#ctx.warnings.push(text);
