@@ -52,6 +52,7 @@ const REFERENCE = [
   'extending',
   'admission',
   'settings',
+  'versions',
   'limits',
   'performance',
 ];
