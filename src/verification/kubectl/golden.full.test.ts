@@ -23,6 +23,7 @@ import { GO_SETTINGS, realKubectl, withLongDeadline } from '../../gateway/client
 import { programs } from '../../cluster/programs.ts';
 import { HttpsClient } from '../../gateway/https-client.testing.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';
+import { forNewerClient } from './newer-client.testing.ts';
 
 /** The cluster's clock runs faster than this machine's, so that the commands wait less. */
 const SPEED = 4;
@@ -126,7 +127,7 @@ describe.skipIf(realKubectl === undefined)('real kubectl', () => {
     onTestFailed(() => console.error(missesOf(scored).join('\n')));
     for (const step of parseSteps(readFileSync(new URL(`${name}.jsonl`, GOLDEN), 'utf8'))) {
       if ('setup' in step) await replay.setup(step.setup);
-      else scored.push(score(step, await replay.run(step), kinds));
+      else scored.push(score(forNewerClient(step), await replay.run(step), kinds));
     }
     report(`${name}-real`, missesOf(scored));
     judge(name, 'real kubectl', scored);

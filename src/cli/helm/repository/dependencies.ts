@@ -1,4 +1,5 @@
 // Fills a chart's charts/ folder. Models pkg/downloader.Manager.
+import { hasFeature } from '../../../api/features.ts';
 import { formatNanoTime } from '../../../lib/time.ts';
 import { emitYaml } from '../../../lib/yaml/index.ts';
 import { resolvePath } from '../../../unix/file-system.ts';
@@ -33,8 +34,10 @@ export async function buildDependencies(context: Context, folder: string, refres
   if (lock === undefined) return updateDependencies(context, folder, refresh);
   if (lock.digest !== lockDigest(declared, lock.dependencies)) {
     const name = lockName(chart);
+    const hasHint = name === 'Chart.lock' && hasFeature(context.client, 'HelmErrorTexts');
+    const hint = hasHint ? " with 'helm dependency update'" : '';
     throw new HelmError(
-      `the lock file (${name}) is out of sync with the dependencies file (${name.replace('.lock', '.yaml')}). Please update the dependencies`,
+      `the lock file (${name}) is out of sync with the dependencies file (${name.replace('.lock', '.yaml')}). Please update the dependencies${hint}`,
     );
   }
   const missing = unmanagedUrls(context, declared).join(', ');
