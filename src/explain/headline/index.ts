@@ -28,7 +28,7 @@ import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
 import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { beforeApi, isDnsUnfinished, isUnfinished, nextPart, removedParts } from './unfinished.ts';
-import { ofReplacement } from './upgrade.ts';
+import { ofReplacement, withVersionSkew } from './upgrade.ts';
 import { webhooks } from './webhooks.ts';
 
 /** Among headlines of one rank, the first wins. */
@@ -80,7 +80,7 @@ function ofWholeCluster(moment: Moment): Headline {
   if (isBooting(moment)) return { topic: 'boot', rank: Rank.progress, bad: false, says: 'The cluster is starting.' };
   const headline = mostImportant(moment);
   const checked = verified(moment, headline);
-  return checked === headline ? headline : withOrigin(moment, checked);
+  return checked === headline ? withVersionSkew(moment, headline) : withOrigin(moment, checked);
 }
 
 /**

@@ -6,7 +6,6 @@ import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { capital, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
-import { versionSkewText } from './upgrade.ts';
 import { visitsText } from './visits.ts';
 
 /** The last fault, if no other headline tells of it. */
@@ -34,12 +33,10 @@ export function calm(moment: Moment): Headline {
   const running = own.filter(({ shape }) => shape === 'running').length;
   const stopping = own.filter(({ shape }) => shape === 'terminating').length;
   const bare = [...world.machines.keys()].filter((host) => isUnconfigured(world, host));
-  const size =
+  const more = sentences(
     running === 0
       ? `The cluster has ${nodes} and no running applications.`
-      : `The cluster has ${nodes} and ${counted(running, 'Ready Pod')}.`;
-  const more = sentences(
-    versionSkewText(world) ?? size,
+      : `The cluster has ${nodes} and ${counted(running, 'Ready Pod')}.`,
     bare.length > 0 && `${listed(bare)} ${bare.length === 1 ? "hasn't" : "haven't"} joined.`,
     stopping > 0 && `${counted(stopping, 'Pod')} ${stopping === 1 ? 'is' : 'are'} terminating.`,
     visitsText(moment, 'Requests are succeeding.'),

@@ -36,8 +36,13 @@ export function ofReplacement(moment: Moment, cluster: Headline): Headline | und
   };
 }
 
-/** What is left to upgrade in a cluster with mixed versions. */
-export function versionSkewText(world: World): string | undefined {
+/** A healthy cluster with mixed versions says what is left to upgrade. */
+export function withVersionSkew(moment: Moment, headline: Headline): Headline {
+  const skew = headline.topic === 'calm' ? versionSkewText(moment.world) : undefined;
+  return skew === undefined ? headline : { ...headline, more: sentences(skew, visitsText(moment)), subject: undefined };
+}
+
+function versionSkewText(world: World): string | undefined {
   const newest = newestOfMixedReleases(world);
   if (newest === undefined) return undefined;
   const older = versionedProcesses(world).filter(

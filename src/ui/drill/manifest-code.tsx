@@ -1,6 +1,7 @@
 import { useEffect, useRef, type ReactNode } from 'react';
+import { findKubernetesRelease, IMPLIED_VERSION, RELEASES } from '../../api/releases.ts';
 import { onEscape } from '../commands/keyboard.ts';
-import { createCode, monaco } from '../editor/monaco.ts';
+import { createCode, followRelease, monaco, type Code } from '../editor/monaco.ts';
 import { editManifests } from './drill-actions.ts';
 import { useDrill } from './drill-store.ts';
 import css from './drill.module.css';
@@ -9,6 +10,10 @@ const textAt = (path: string): string => useDrill.getState().work?.input.files[p
 
 export function ManifestCode({ path, line }: { readonly path: string; readonly line: number | undefined }): ReactNode {
   const place = useRef<HTMLDivElement>(null);
+  const editor = useRef<Code>(undefined);
+  const release = useDrill(
+    ({ work }) => findKubernetesRelease(work?.input.kubernetesVersion ?? '') ?? RELEASES[IMPLIED_VERSION],
+  );
   useEffect(() => {
     if (place.current === null) return undefined;
     const text = textAt(path);
@@ -20,6 +25,7 @@ export function ManifestCode({ path, line }: { readonly path: string; readonly l
     const model = monaco.editor.createModel(text, isYaml ? 'yaml' : 'plaintext', uri);
     model.onDidChangeContent(() => editManifests((files) => ({ ...files, [path]: model.getValue() })));
     const code = createCode(place.current);
+    editor.current = code;
     code.setModel(model);
     if (line !== undefined) {
       code.setPosition({ lineNumber: line, column: 1 });
@@ -32,5 +38,7 @@ export function ManifestCode({ path, line }: { readonly path: string; readonly l
       model.dispose();
     };
   }, [path, line]);
+  // Each path and line gets a new editor.
+  useEffect(() => followRelease(editor.current, release), [release, path, line]);
   return <div ref={place} className={css.code} />;
 }

@@ -100,8 +100,14 @@ export function setCustomKinds(definitions: readonly CustomResourceDefinition[])
   void yaml?.update({ schemas: schemas() });
 }
 
-/** Gives all editors the built-in kinds and fields of a release. */
-export function setSchemaRelease(release: KubernetesRelease): void {
+/** Gives all editors the built-in kinds and fields of a release. The editor that opened or got the focus last decides. */
+export function followRelease(code: Code | undefined, release: KubernetesRelease): () => void {
+  setSchemaRelease(release);
+  const listener = code?.onDidFocusEditorText(() => setSchemaRelease(release));
+  return () => listener?.dispose();
+}
+
+function setSchemaRelease(release: KubernetesRelease): void {
   if (release === schemaRelease) return;
   schemaRelease = release;
   void yaml?.update({ schemas: schemas() });

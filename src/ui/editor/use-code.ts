@@ -4,7 +4,7 @@ import { chartFileOf, fromHome, isValuesFile } from './chart-file.ts';
 import type { Files } from '../session/laptop-files.ts';
 import { useRelease } from '../session/use-release.ts';
 import { useRun } from '../session/use-run.ts';
-import { createCode, monaco, setSchemaRelease, TEMPLATE_LANGUAGE, type Code } from './monaco.ts';
+import { createCode, followRelease, monaco, TEMPLATE_LANGUAGE, type Code } from './monaco.ts';
 
 /** A language of the editor, or `manifest` for YAML that is checked against the API's schema. */
 type Syntax = 'manifest' | 'yaml' | 'javascript' | 'plaintext' | typeof TEMPLATE_LANGUAGE;
@@ -19,13 +19,13 @@ export function useCode(
   const { work } = useRun();
   const code = useRef<Code>(undefined);
   const release = useRelease();
-  useEffect(() => setSchemaRelease(release), [release]);
   useEffect(() => {
     if (place.current === null) return undefined;
     const made = createCode(place.current);
     code.current = made;
     return () => made.dispose();
   }, [place]);
+  useEffect(() => followRelease(code.current, release), [release]);
   useEffect(() => {
     const draft = work.state.getState().drafts.get(path);
     if (draft === text) work.setDraft(path, undefined);

@@ -44,7 +44,11 @@ function commandFlags({ commands }: Pick<History, 'commands'>): Flag[] {
 /** `scale deployment web`: the first words, without the program and its long flags. */
 export function commandText({ action }: Command): string {
   const { does, code = does } = sentenceOf(action);
-  const words = code.trim().split(/\s+/);
+  // Otherwise, every kubeadm command would read `ssh cp-1 sudo`.
+  const words = code
+    .trim()
+    .replace(/^(?:ssh \S+ )?sudo (?=kubeadm )/, '')
+    .split(/\s+/);
   return words
     .filter((word, i) => !word.startsWith('--') && !(i === 0 && /^k(ubectl)?$/.test(word)))
     .slice(0, 3)

@@ -183,3 +183,9 @@ it('a link from the builder of 0.7.0 builds the same cluster from bare machines'
   expect(recording.story?.commands.at(-1)).toMatchObject({ line: expect.stringMatching(/^visit /), status: 0 });
   await expectSameStory(recording);
 });
+
+it('a link to a run on Kubernetes 1.36 replays commands that would fail on 1.35', async () => {
+  const recording = must(recordingInLink(filesOf('.').linkIn('kubernetes-1.36-link.txt')));
+  expect(exitCodesOf(recording)).toEqual([0, 0]);
+  await expectSameStory(recording);
+});
