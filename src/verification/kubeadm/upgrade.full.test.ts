@@ -24,6 +24,14 @@ const MIGRATION: Difference = {
 
 const APPLY: readonly Difference[] = [
   MIGRATION,
+  {
+    reason: "Our cni-by-hand doesn't masquerade, so the API servers need routes back to the Pods.",
+    command: '[cp-',
+    replace: [
+      /cni-by-hand 10.244.(\d).0\/24/,
+      '$& && ip route add 10.244.1.0/24 via 10.0.0.21 && ip route add 10.244.$((2 - $1)).0/24 via 10.0.0.$((12 - $1 / 2))',
+    ],
+  },
   { reason: 'The upgrade ends before its health check Jobs expire.', ours: /^upgrade-health-check-/ },
   {
     reason: 'Our k8s-api balances between both API servers.',

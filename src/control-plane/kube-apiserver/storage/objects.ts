@@ -4,6 +4,7 @@ import type { KubeObject } from '../../../api/types.gen.ts';
 import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import { isObject, setOwn, withoutUndefined } from '../../../lib/json.ts';
 import { TextCache } from '../../../lib/text-cache.ts';
+import { EtcdFailure } from './etcd-client.ts';
 
 /** A stored object with its resourceVersion. Never change it in place. */
 export type Stored = KubeObject;
@@ -17,6 +18,9 @@ const written = new TextCache<KubeObject>();
 
 /** Decodes a stored value. Clients see its text with the resourceVersion, so the server need not encode it again. */
 export function decodeStored({ value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>): Stored {
+  // The server has lost its encryption configuration, for example in an upgrade.
+  if (value.startsWith('k8s:enc:'))
+    throw new EtcdFailure('Unknown', 'identity transformer tried to read encrypted data');
   const head = HEAD.exec(value)?.[0];
   if (head !== undefined) {
     const text = `${head},"resourceVersion":"${modRevision}"${value.slice(head.length)}`;
