@@ -262,7 +262,7 @@ describeKubectl('real kubectl', () => {
       stderr: 'command terminated with exit code 3\n',
     });
     expect((await bench.kubectl(['exec', 'box', '-c', 'none', '--', 'ls'])).stderr).toBe(
-      'Error from server (BadRequest): container none is not valid for pod box\n',
+      'error: container none is not valid for pod box out of: box\n',
     );
     const screen = await typed('box', 'echo $((20+1))x\x7f\r', 'exit 4\r');
     expect(screen).toContain('# echo $((20+1))x\b\x1b[K\r\n');

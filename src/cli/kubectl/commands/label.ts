@@ -105,8 +105,10 @@ async function runLabel(context: Context): Promise<void> {
     for (const key of remove) if (before[key] === undefined) context.out(`label ${goQuote(key)} not found.\n`);
     const after = changed(before, set, remove);
     const next = withVersion(context, withValue(object, ['metadata', 'labels'], after));
-    if (hasFeature(context.io.release, 'KubectlLabelModified'))
-      return { object: next, operation: labelOperation(before, after) };
+    if (hasFeature(context.io.release, 'KubectlLabelModified')) {
+      const operation = labelOperation(before, after);
+      return { object: operation === 'not labeled' ? object : next, operation };
+    }
     const [old, fresh] = [compactJson(object), compactJson(next)];
     const shorter = !context.flags.bool('overwrite') && fresh.length < old.length;
     return { object: next, operation: old === fresh ? 'not labeled' : shorter ? 'unlabeled' : 'labeled' };
