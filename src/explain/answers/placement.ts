@@ -11,7 +11,7 @@ const REASONS: readonly (readonly [plugin: string, reason: string])[] = [
   ['TaintToleration', 'it has fewer taints'],
   ['PodTopologySpread', 'it had fewer similar Pods'],
   ['NodeResourcesFit', 'it had more free resources'],
-  ['NodeResourcesBalancedAllocation', 'its CPU and memory allocation is more balanced'],
+  ['NodeResourcesBalancedAllocation', 'the Pod suits its balance of CPU and memory better'],
 ];
 
 const QOS: Readonly<Record<string, string>> = {
