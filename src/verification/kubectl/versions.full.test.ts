@@ -37,6 +37,7 @@ const CASES: readonly (readonly [string, string | RegExp, string | RegExp])[] = 
     /ContainerCreating\nhello\n$/,
   ],
   ['kubectl logs hi -c wrong', 'for pod hi\n', 'for pod hi out of: hi\n'],
+  ['kubectl exec -n kube-system etcd-cp-1 -c x -- ls', '(BadRequest): container x is not valid', 'out of: etcd'],
   [
     'kubectl run early -it --image=busybox --restart=Never -- sh -c "echo first; sleep 5; echo last"',
     /^All commands[^]*last\s*$/,
