@@ -51,11 +51,9 @@ export function admissionClues(facts: Facts, pod: Partial<Pod>, reason: PodReaso
     ...(loadOfPod(facts.world, uid)?.atLimit === true ? byDefault('cpu', 'limit') : []),
     ...(pod.status?.message?.includes('ephemeral') === true ? byDefault('ephemeral-storage', 'limit') : []),
     ...RESOURCES.flatMap((name) => (unscheduled?.includes(`Insufficient ${name}`) ? byDefault(name, 'request') : [])),
-    ...mutations
-      .slice(0, 1)
-      .map(({ by, name, text }) => ({
-        says: `${by === 'policy' ? 'MutatingAdmissionPolicy' : 'Webhook'} ${name} changed this Pod when it was created: ${text}.`,
-      })),
+    ...mutations.slice(0, 1).map(({ by, name, text }) => ({
+      says: `${by === 'policy' ? 'MutatingAdmissionPolicy' : 'Webhook'} ${name} changed this Pod when it was created: ${text}.`,
+    })),
   ];
 }
 
