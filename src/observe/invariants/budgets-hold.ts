@@ -22,7 +22,7 @@ interface Known<T> {
 export const budgetsHold: Invariant = {
   name: 'budgets hold',
   says: 'Evicting a Ready Pod counts against its PodDisruptionBudget and leaves enough Pods Ready.',
-  subscribesTo: ['fault', 'commit', 'lease', 'belief'],
+  subscribesTo: ['fault', 'process', 'commit', 'lease', 'belief'],
   create(exemptions) {
     const budgets = new Map<string, Known<PodDisruptionBudget>>();
     const pods = new Map<string, Pod>();

@@ -12,7 +12,7 @@ const BOUND: Micros = 10 * SECOND;
 export const endpointsAreReady: Invariant = {
   name: 'endpoints are ready',
   says: 'In a healthy cluster, an EndpointSlice lists only Ready Pods as ready, with up to 10 s of lag.',
-  subscribesTo: ['fault', 'commit'],
+  subscribesTo: ['fault', 'process', 'commit'],
   create(exemptions) {
     const slices = new Map<string, readonly string[]>();
     const ready = new Map<string, string>();

@@ -475,6 +475,15 @@ describe('each invariant finds its violation', () => {
     expect(checks.violations.map((violation) => violation.invariant)).toContain(name);
   });
 
+  it('gives the controllers limited time to catch up after a restart that no fault caused', () => {
+    const checks = new InvariantChecks();
+    const restart = { ...started('cp-1/api', 'kube-apiserver'), at: 199 * SECONDS };
+    checks.see([readyPod('True', 1), slice(['p'], 2), restart, readyPod('False', 200), later(201), later(220)]);
+    expect(checks.violations).toEqual([]);
+    checks.see([later(260)]);
+    expect(checks.violations.map(({ invariant }) => invariant)).toEqual(['endpoints are ready']);
+  });
+
   it('and each invariant has a case here', () => {
     expect([...new Set(broken.map(([name]) => name))].sort()).toEqual(invariants.map(({ name }) => name).sort());
   });

@@ -46,7 +46,7 @@ class RollingMax {
 export const replicasWithinLimits: Invariant = {
   name: 'replicas within limits',
   says: 'A ReplicaSet never creates more Pods than desired, and a Deployment never asks for more than replicas + maxSurge.',
-  subscribesTo: ['fault', 'commit', 'lease', 'belief', 'cause'],
+  subscribesTo: ['fault', 'process', 'commit', 'lease', 'belief', 'cause'],
   create(exemptions) {
     const workloads = new Workloads();
     const watches = new LaggingWatches(['deployments', 'replicasets', 'pods']);

@@ -24,7 +24,7 @@ interface Surplus {
 export const surplusGoes: Invariant = {
   name: 'surplus pods go',
   says: 'In a healthy cluster, no ReplicaSet exceeds its replicas, and no Deployment exceeds replicas + maxSurge, for more than 10 s.',
-  subscribesTo: ['fault', 'commit'],
+  subscribesTo: ['fault', 'process', 'commit'],
   create(exemptions) {
     const workloads = new Workloads();
     const quietPeriod = new QuietPeriod();
