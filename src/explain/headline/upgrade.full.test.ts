@@ -26,15 +26,18 @@ it('follows an upgrade on the map, in the status line and in Why?', { timeout: 3
   expect(tagsOn('worker-1')).toEqual([]);
 
   const alarms = new Map<string, string | undefined>();
+  let firstTags: string[] = [];
   let nextSample = 0;
   run.listener = () => {
     if (cluster.now < nextSample) return;
     nextSample = cluster.now + SECOND / 4;
+    if (firstTags.length === 0) firstTags = tagsOn('cp-1');
     const { bad, says, subject } = run.headline;
     if (bad && !alarms.has(says)) alarms.set(says, subject && asked(run, subject).origin?.command);
   };
   await cluster.type(`${APPLY} -y`, 300 * SECOND);
   await run.until(/^All is well. Versions are mixed: 2 kubelets aren't on v1.36.3 yet/, 90);
+  expect(firstTags.filter((tag) => tag.endsWith('newest'))).toEqual(['etcd 3.6.8 newest']);
   // With one control plane machine, each restart is a short outage.
   expect([...alarms]).toEqual(
     ['etcd member', 'API server', 'controller manager', 'scheduler'].map((name) => [

@@ -29,15 +29,16 @@ function releasesOf(processes: readonly ProcessState[]): KubernetesRelease[] {
 }
 
 /**
- * The newest release in a cluster whose components differ, or undefined if they agree. etcd members are compared only with each other,
- * because a finished upgrade may have left them alone.
+ * The newest release in a cluster whose components differ, or undefined if they agree. An etcd that is older than the rest doesn't
+ * count, because a finished upgrade may have left it alone.
  */
 export function newestOfMixedReleases(world: World): KubernetesRelease | undefined {
   const processes = versionedProcesses(world);
   const kubernetes = processes.filter(({ program }) => program !== 'etcd');
   const etcd = processes.filter(({ program }) => program === 'etcd');
-  const mixed = [kubernetes, etcd].find((group) => group.some(({ version }) => version !== group[0]?.version));
-  return mixed && releasesOf(mixed).at(-1);
+  const newest = releasesOf(processes).at(-1);
+  const isBehind = newest !== undefined && kubernetes.some((process) => !runsRelease(process, newest));
+  return isBehind || etcd.some(({ version }) => version !== etcd[0]?.version) ? newest : undefined;
 }
 
 /** The release of the oldest API server, since a client can rely only on what all of them serve. Stopped ones count if none is running. */
