@@ -1,5 +1,5 @@
 // The input and the result of a drill. Both are plain data, so that they can pass between threads.
-import { IMPLIED_VERSION, type MinorVersion } from '../api/releases.ts';
+import type { MinorVersion } from '../api/releases.ts';
 import type { Recording } from '../sim/session.ts';
 import type { DrillFinding, WorkloadName } from './causes/finding.ts';
 
