@@ -22,7 +22,7 @@ const BLOCKS = [...START_BLOCKS, ...STEP_BLOCKS];
 const LANGUAGES = ['', 'text', 'sh', 'bash', 'shell', 'console', 'yaml', 'json', 'js', 'dockerfile'];
 
 /** `first`: the index of the first line after the front matter. */
-export function blocksOf(lines: readonly string[], first: number, mistakes: Mistake[]): Block[] {
+export function blocksOf(lines: readonly string[], first: number, mistakes: Mistake[], kinds = BLOCKS): Block[] {
   const blocks: Block[] = [];
   const rowsOf = (from: number, to: number): Row[] =>
     lines.slice(from, to).map((text, i) => ({ line: from + i + 1, text }));
@@ -44,12 +44,12 @@ export function blocksOf(lines: readonly string[], first: number, mistakes: Mist
     const [kind = '', ...words] = text.slice(opening.length).trim().split(/\s+/);
     const end = endOfFence(lines, at, fence);
     if (end === lines.length) mistakes.push({ line: at + 1, message: `this block is not closed: add ${fence}` });
-    if (BLOCKS.includes(kind)) {
+    if (kinds.includes(kind)) {
       endProse(at);
       blocks.push({ kind, line: at + 1, words: words.join(' '), rows: rowsOf(at + 1, end) });
       prose = end + 1;
     } else if (!LANGUAGES.includes(kind)) {
-      const known = `${BLOCKS.join(', ')}. To show code, use ${LANGUAGES.slice(1).join(', ')}`;
+      const known = `${kinds.join(', ')}. To show code, use ${LANGUAGES.slice(1).join(', ')}`;
       mistakes.push({ line: at + 1, message: `unknown block "${kind.slice(0, 40)}"; valid blocks: ${known}` });
     }
     at = end;

@@ -69,17 +69,26 @@ export function limited(reader: Reader, block: Block, max = MAX_COMMANDS): Row[]
   return long === undefined ? rows.slice(0, max) : [];
 }
 
-export function readScript(reader: Reader, block: Block): Script {
-  const isSetUp = block.kind === 'setup';
-  return limited(reader, block).map((row): Command => {
-    const [word, rest] = split(row);
-    if (word === 'wait') return readWait(reader, rest, 'script');
-    if (word === 'run') return readRun(reader, rest);
-    if (word !== 'let') return readLine(reader, row, isSetUp);
-    if (!isSetUp) reader.fail(row.line, `"let" is not allowed here, because learners do not run this block`);
-    return readLet(reader, rest);
-  });
+export function readCommand(reader: Reader, row: Row, isSetUp: boolean): Command {
+  const [word, rest] = split(row);
+  if (word === 'wait') return readWait(reader, rest, 'script');
+  if (word === 'run') return readRun(reader, rest);
+  if (word !== 'let') return readLine(reader, row, isSetUp);
+  if (!isSetUp) reader.fail(row.line, `"let" is not allowed here, because learners do not run this block`);
+  return readLet(reader, rest);
 }
+
+export const readScript = (reader: Reader, block: Block): Script =>
+  limited(reader, block).map((row) => readCommand(reader, row, block.kind === 'setup'));
+
+/** A command that no file contains. */
+export const commandLine = (text: string): Line => ({
+  kind: 'line',
+  line: 1,
+  text,
+  result: 'success',
+  isSuspect: false,
+});
 
 export const readLets = (reader: Reader, block: Block): Let[] =>
   limited(reader, block).map((row) => readLet(reader, row));

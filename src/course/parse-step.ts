@@ -97,7 +97,7 @@ function checkOrder(reader: Reader, blocks: readonly Block[]): void {
 }
 
 /** The script of a block, after the files of the `write` blocks before it. */
-function scriptAt(reader: Reader, blocks: readonly Block[], block: Block): Script {
+export function scriptAt(reader: Reader, blocks: readonly Block[], block: Block): Script {
   const before = blocks.slice(0, blocks.indexOf(block));
   const writes = before.slice(before.findLastIndex(({ kind }) => kind !== 'write') + 1);
   return [...writes.map((one) => reader.file(one)), ...readScript(reader, block)];

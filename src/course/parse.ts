@@ -110,7 +110,7 @@ function withHiddenTerminals(recording: Recording): Recording {
 }
 
 /** `NAME: one | two | three` */
-function readVary(reader: Reader, block: Block): Lesson['vary'] {
+export function readVary(reader: Reader, block: Block): Lesson['vary'] {
   return statementsOf(block).map(({ line, text }) => {
     const [name = '', ...rest] = text.split(':');
     const values = rest.join(':').split('|');

@@ -2,6 +2,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { MAX_LESSON } from '../../course/parse.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { checkLesson, MAX_SEEDS } from '../../course/check/check.ts';
+import { checkTask } from '../../course/check/check-task.ts';
+import { isExamTask } from '../../course/exam/parse-task.ts';
 import { parseWords, UsageError } from '../../lib/node-arguments.ts';
 
 /** A character takes up to four bytes. */
@@ -17,7 +19,8 @@ function readLessonFile(file: string): string {
 async function checkFile(file: string, seeds: number, isVerbose: boolean): Promise<boolean> {
   try {
     const options = { seeds, ...(isVerbose && { listener: console.log }) };
-    const { mistakes, measured } = await checkLesson(readLessonFile(file), options);
+    const text = readLessonFile(file);
+    const { mistakes, measured } = await (isExamTask(text) ? checkTask : checkLesson)(text, options);
     for (const line of measured) console.log(`  ${line}`);
     for (const { line, message } of mistakes) console.error(`${file}:${line}: ${message}`);
     if (mistakes.length === 0) console.log(`${file}: passes`);

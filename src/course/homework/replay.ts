@@ -1,19 +1,13 @@
 // Replays one work and judges it again. It runs in a worker.
 import { choicesFor } from '../../recording/choices.ts';
-import { Cluster } from '../../cluster/cluster.ts';
 import { createGuard } from '../../observe/guard.ts';
 import { programs } from '../../cluster/programs.ts';
 import { actionsOf } from '../../proof/actions.ts';
-import { READ } from '../../observe/queries/facts.ts';
 import { fillPlaceholders } from '../../observe/queries/value.ts';
-import { parseTopology } from '../../cluster/topology.ts';
 import { stableStringify } from '../../lib/json.ts';
 import { BUILD } from '../../sim/build.ts';
-import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
-import { drainTrace } from '../../sim/kernel/trace.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
-import type { Placement } from '../../sim/placement/placement.ts';
-import type { Recording } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { awaitsDrill, drillNow } from '../check/drill-now.ts';
 import { Judge } from '../judge.ts';
@@ -25,7 +19,8 @@ import { assignedVersion, hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
 import { MAX_RUN, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
 import { isVersionOf, type Work } from './hand-in.ts';
-import { checkStart, followSetUp, type Replay } from './set-up.ts';
+import { replayOf } from './replayed-run.ts';
+import { checkStart, followSetUp } from './set-up.ts';
 
 /** The grader's steps can begin a moment later than those of the page. */
 const GRACE = 2 * SECOND;
@@ -64,33 +59,6 @@ export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<
   } finally {
     placement.stop();
   }
-}
-
-interface ReplayOptions {
-  readonly see: (event: TraceEvent) => void;
-  readonly placement: Placement;
-  readonly maxRun: Micros;
-}
-
-function replayOf(recording: Recording, judge: Judge, { see, placement, maxRun }: ReplayOptions): Replay {
-  const { seed, epoch, inputs, choices } = recording;
-  const topology = parseTopology(recording.topology);
-  const onTrace = (events: readonly TraceEvent[]): void => events.forEach(see);
-  const cluster = new Cluster({ seed, epoch, inputs, choices, topology, placement, onTrace });
-  const { trace } = cluster.kernel.world;
-  trace.only = new Set([...READ, 'packet']);
-  return {
-    cluster,
-    async runTo(at) {
-      if (at > maxRun) throw new HomeworkError(`The replay stops after ${maxRun / MINUTE} minutes of the run.`);
-      await cluster.runUntilTime(at);
-      // A paused page has also seen the last records.
-      const last = drainTrace(trace, cluster.now, true);
-      cluster.view.fold(last);
-      onTrace(last);
-      judge.reach(cluster.now);
-    },
-  };
 }
 
 const stepsDone = ({ results }: Judge): number => results.filter(({ doneAt }) => doneAt !== undefined).length;

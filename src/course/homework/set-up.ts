@@ -1,7 +1,6 @@
 // Checks that a recorded run starts as its lesson demands. The page begins a set-up at no fixed time, so the grader cannot run its own.
 // It replays the student's inputs instead, and the lesson's interpreter follows them.
 import { SETUP_SESSION } from '../../cli/terminal/messages.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
 import { actionsOf, messageOf } from '../../proof/actions.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { stableStringify } from '../../lib/json.ts';
@@ -12,18 +11,12 @@ import type { Judge, Start } from '../judge.ts';
 import type { Lesson } from '../lesson.ts';
 import { prepare, ScriptError, type Driver } from '../script.ts';
 import { HomeworkError } from './fields.ts';
+import type { Replay } from './replayed-run.ts';
 
 /** The page may have seen the end of a wait this much earlier than the grader. */
 const SLACK = 2 * SECOND;
 const FAST_POLL_INTERVAL = 50 * MILLISECOND;
 const SETUP_MISMATCH = "The run does not start with the lesson's set-up, or the student acted before its end.";
-
-/** A cluster that has all recorded inputs. */
-export interface Replay {
-  readonly cluster: Cluster;
-  /** Resolves when the judge has seen all records before this time. */
-  runTo(at: Micros): Promise<void>;
-}
 
 /** Throws HomeworkError if the run has another seed, other machines, or lacks the lesson's own recording. */
 export function checkStart(lesson: Lesson, seed: number, run: Recording): void {
