@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import { boxOf, choose, openPaused, run } from './cluster-page.ts';
 import { passTime, statusOf } from './session.ts';
 
-test('charts cover the whole run, follow the selection, lead to a moment and compare branches', async ({ page }) => {
+test('metrics cover the whole run, follow the selection, lead to a moment and compare branches', async ({ page }) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 15);
@@ -16,7 +16,7 @@ test('charts cover the whole run, follow the selection, lead to a moment and com
 
   const timeline = page.getByRole('region', { name: 'timeline' });
   const visits = page.getByRole('group', { name: 'Requests per second' });
-  await timeline.getByRole('button', { name: 'Charts' }).click();
+  await timeline.getByRole('button', { name: 'Metrics' }).click();
   await expect(visits).toContainText('2 failed');
   await expect(visits.getByRole('img')).toHaveAccessibleName(/^served: lowest 0, highest [23] at/);
   const isPainted = (canvas: HTMLCanvasElement) =>
@@ -34,9 +34,9 @@ test('charts cover the whole run, follow the selection, lead to a moment and com
 
   await cluster.target('machine:worker-1').press('Enter');
   await expect(timeline.getByRole('group', { name: 'CPU by Pod' })).toBeVisible();
-  await choose(page, 'deployment/web', 'Charts: worker-1');
+  await choose(page, 'deployment/web', 'Metrics: worker-1');
   const saved = page.waitForEvent('download');
-  await choose(page, 'Save as CSV', 'Charts: web');
+  await choose(page, 'Save as CSV', 'Metrics: web');
   expect(await readFile(await (await saved).path(), 'utf8')).toMatch(/^"second","visits: served.*\n\d+,2,0,0,/s);
 
   await timeline.getByRole('button', { name: /^Action at .*scale/ }).click();

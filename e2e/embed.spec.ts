@@ -124,7 +124,7 @@ test.describe.serial('slides', () => {
     ['space-time&about=command', /Save as SVG/],
     ['apps', /web.*nginx/s],
     ['lanes', /elections/],
-    ['charts&charts=deployment/web+pods', /Charts: web.*\d Ready, \d desired/s],
+    ['charts&charts=deployment/web+pods', /Metrics: web.*\d Ready, \d desired/s],
   ] as const)
     test(`a frame shows the view ${words}`, async ({ page }) => {
       const frame = await start(page, iframe.replace('view=map', `view=${words}`));
@@ -142,7 +142,7 @@ test('only embed.html may be framed, and a bad address names its cause', async (
   for (const [address, text] of [
     ['#r=0123abcd.abc', 'This link is incomplete'],
     ['?view=pie#example=shop', 'view must be one of map, apps, why, lanes, space-time, charts: got pie'],
-    ['?charts=worker-1+pie#example=shop', 'a chart must be one of cpu, memory: got pie'],
+    ['?charts=worker-1+pie#example=shop', 'a metric must be one of cpu, memory: got pie'],
     ['#lesson=none', 'There is no lesson "none"'],
     ['', 'The URL needs'],
   ] as const) {

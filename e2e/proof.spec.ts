@@ -63,7 +63,7 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   const report = await page.evaluate(() => navigator.clipboard.readText());
   expect(report).toMatch(/^# Pod web is waiting to be scheduled/);
   expect(report.split('## Chain of causes\n\n')[1]?.split('\n')[0]).toContain(CORDON);
-  expect(report).toMatch(/## Charts\n\n`pod\/web`.* {4}[._]+ +Ready: always 0/s);
+  expect(report).toMatch(/## Metrics\n\n`pod\/web`.* {4}[._]+ +Ready: always 0/s);
   expect(report).toMatch(/\[Open this run\]\(<http.*#r=/);
 
   await story.getByRole('button', { name: 'Why?' }).click();

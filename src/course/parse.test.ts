@@ -124,7 +124,7 @@ describe('the parser of lessons', () => {
     [fence('until', 'acted pods'), '6: a step with "acted" needs a "do"'],
     [fence('let', 'a = pods', 'a = nodes'), '7: the name "a" is taken'],
     [fence('show', 'view: map'), '6: expected machines or apps'],
-    [fence('show', 'charts: worker-1 pods'), '6: a chart must be one of cpu, memory: got pods'],
+    [fence('show', 'charts: worker-1 pods'), '6: a metric must be one of cpu, memory: got pods'],
     [fence('show', 'speed: 1e9'), '6: expected a number from'],
     [`${fence('file ../.kube/config', 'a')}\nText`, '5: expected "file NAME"'],
     [`${fence('vary', 'a: b |')}\nText`, '6: expected NAME: VALUE'],

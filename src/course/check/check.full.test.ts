@@ -128,10 +128,10 @@ wait count configmaps = 9 within 2s ← did not become true in time; count confi
 '''show
 charts: deployment/web pods
 '''
-'''show ← "deploy/default/web" has no charts in this run
+'''show ← "deploy/default/web" has no metrics in this run
 charts: deploy/web
 '''
-'''show ← "worker-2" has no charts
+'''show ← "worker-2" has no metrics
 charts: worker-2 cpu
 '''
 '''show

@@ -252,7 +252,7 @@ class Check {
       if (part.kind !== 'show' || part.charts === undefined || part.charts === 'off') continue;
       const { subject } = choiceOf(this.#run.judge.command(part.charts));
       if (subject !== undefined && !known.includes(subject))
-        this.#fail(part.line, `"${subject}" has no charts in this run. Available: ${known.join(', ')}`);
+        this.#fail(part.line, `"${subject}" has no metrics in this run. Available: ${known.join(', ')}`);
     }
   }
 

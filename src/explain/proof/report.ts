@@ -36,7 +36,7 @@ export function reportOf({ proof, steps, notices, visits, link, charts }: Report
       ],
     ],
     ['Impact', [impactOf(visits, since)]],
-    ['Charts', charts?.charts.length ? chartBlocks(charts) : []],
+    ['Metrics', charts?.charts.length ? chartBlocks(charts) : []],
     [
       'Actions',
       groups.flatMap(({ title, actions }) => [`${title}:`, rows(actions.map((one) => actionRow(proof, one)))]),

@@ -38,6 +38,6 @@ export function checkedChoice(text: string): string {
   const { subject, names } = choiceOf(text);
   const known: readonly string[] = !subject || subject.startsWith('{{') ? ALL_NAMES : CHART_NAMES[kindOf(subject)];
   const wrong = names.find((name) => !known.includes(name));
-  if (wrong !== undefined) throw new Error(`a chart must be one of ${known.join(', ')}: got ${wrong}`);
+  if (wrong !== undefined) throw new Error(`a metric must be one of ${known.join(', ')}: got ${wrong}`);
   return text;
 }

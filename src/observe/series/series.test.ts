@@ -53,5 +53,5 @@ test('a choice names a subject, charts or both', () => {
   expect(choiceOf('Deployment/web cpu, pods')).toEqual({ subject: 'deployment/default/web', names: ['cpu', 'pods'] });
   expect(choiceOf('time')).toEqual({ subject: undefined, names: ['time'] });
   expect(() => checkedChoice('{{app}} pods')).not.toThrow();
-  expect(() => checkedChoice('worker-1 pods')).toThrow('a chart must be one of cpu, memory: got pods');
+  expect(() => checkedChoice('worker-1 pods')).toThrow('a metric must be one of cpu, memory: got pods');
 });

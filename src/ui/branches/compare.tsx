@@ -126,7 +126,7 @@ function Head({ sides, span }: Props): ReactNode {
         </button>
       )}
       <button type="button" className={app.button} onClick={() => toggleCharts(run)}>
-        {hasCharts ? 'Lanes' : 'Charts'}
+        {hasCharts ? 'Lanes' : 'Metrics'}
       </button>
       <button type="button" className={app.button} onClick={() => branches.closeCompare()}>
         Close
@@ -171,7 +171,7 @@ function BothLanes({ sides, span }: Props): ReactNode {
   return (
     <div className={css.lanes} data-charts={hasCharts}>
       {hasCharts ? (
-        <Boundary part="The charts view">
+        <Boundary part="The metrics view">
           <Charts end={scale.end} sides={sides.map((side) => ({ id: side.branch.id, run: side.run }))} />
         </Boundary>
       ) : (

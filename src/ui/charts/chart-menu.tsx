@@ -28,7 +28,7 @@ export function ChartMenu({ sources, sheet, flags }: Props): ReactNode {
     all
       .filter(fits)
       .map((one) => ({ name: subjectText(one), act: ({ run }) => run.view.getState().set({ charts: one }) }));
-  const file = `charts-${nameIn(subject)}`;
+  const file = `metrics-${nameIn(subject)}`;
   const table = (): string =>
     csvOf(sheetOf(sources, { subject, names: charts.map(({ name }) => name), end: until, steps: MAX_POINTS }));
   const saves: Command[] = [
@@ -44,9 +44,9 @@ export function ChartMenu({ sources, sheet, flags }: Props): ReactNode {
   ];
   const name = nameIn(subjectText(subject));
   return (
-    <CommandMenu label={`Charts: ${name}`} groups={groups} className={css.menu}>
+    <CommandMenu label={`Metrics: ${name}`} groups={groups} className={css.menu}>
       <span>
-        Charts: <b translate="no">{name}</b>
+        Metrics: <b translate="no">{name}</b>
       </span>
     </CommandMenu>
   );

@@ -48,7 +48,7 @@ export function Charts({ end, sides }: Props): ReactNode {
   }, [run, words, end, progress]);
   useEffect(() => followSelection(run), [run]);
   if (sheet === undefined)
-    return <p className={css.empty}>The charts have not loaded. If this continues, reload the page.</p>;
+    return <p className={css.empty}>The metrics have not loaded. If this continues, reload the page.</p>;
   const flags = placeFlags(isVeiled ? [] : allFlags(modelOf(run)), end);
   return (
     <div className={css.charts}>
@@ -109,7 +109,7 @@ function Rows({ sheet, flags }: { readonly sheet: Sheet; readonly flags: readonl
         </button>
       )}
       {charts.length === 0 && (
-        <p className={css.empty}>This run has no {subjectText(subject)} yet. The menu lists the available charts.</p>
+        <p className={css.empty}>This run has no {subjectText(subject)} yet. The menu lists the available metrics.</p>
       )}
       {shown.map((chart) => (
         <div key={chart.name} className={css.row} role="group" aria-label={chart.title}>

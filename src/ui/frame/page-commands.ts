@@ -82,7 +82,7 @@ const VIEW: readonly Command[] = [
       set({ mode: 'apps', details: details !== true });
     },
   },
-  { name: 'Show or hide the charts', act: ({ run }) => toggleCharts(run) },
+  { name: 'Show or hide the metrics', act: ({ run }) => toggleCharts(run) },
   ...LAYOUTS,
   { name: 'Zoom in', key: '+', act: () => moveCamera('in') },
   { name: 'Zoom out', key: '-', act: () => moveCamera('out') },

@@ -5,7 +5,7 @@ export const EMBED_VIEWS = {
   why: 'Why?',
   lanes: 'Timeline',
   'space-time': 'Space-time diagram',
-  charts: 'Charts',
+  charts: 'Metrics',
 } as const;
 
 export type EmbedView = keyof typeof EMBED_VIEWS;

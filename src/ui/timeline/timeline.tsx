@@ -29,7 +29,7 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
   return (
     <section className={`${css.timeline} ${hasCharts ? css.charted : lanes ? '' : css.low}`} aria-label="timeline">
       {hasCharts && (
-        <Boundary part="The chart view" loading={inNote('Loading the charts…')} frame={inNote}>
+        <Boundary part="The metrics view" loading={inNote('Loading the metrics…')} frame={inNote}>
           <Charts end={scale.end} />
         </Boundary>
       )}
@@ -52,10 +52,10 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
         type="button"
         className={css.expand}
         aria-expanded={hasCharts}
-        aria-label={hasCharts ? 'Close the charts' : undefined}
+        aria-label={hasCharts ? 'Close the metrics' : undefined}
         onClick={() => toggleCharts(run)}
       >
-        {hasCharts ? 'Close' : 'Charts'}
+        {hasCharts ? 'Close' : 'Metrics'}
       </button>
     </section>
   );
