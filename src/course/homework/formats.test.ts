@@ -25,12 +25,28 @@ describe('an assignment', () => {
     expect(assignment.items.map(assignedVersion)).toEqual([undefined, '1.35']);
   });
 
+  it('keeps an exam, and its id when only the points change', () => {
+    const exam = parseAssignment(fixture('assignment-3.json'));
+    expect(JSON.parse(assignmentText(exam))).toEqual(JSON.parse(fixture('assignment-3.json')));
+    expect(assignmentId(exam)).toBe('72f5ca9f33c34b17');
+    expect(assignmentId({ ...assignment, askFor: 'id', scoring: exam.scoring })).toBe(assignmentId(assignment));
+  });
+
   it.each([
-    [{ format: 'kubarium-assignment/3' }, 'Update Kubarium'],
+    [{ format: 'kubarium-assignment/4' }, 'Update Kubarium'],
+    [{ askFor: 'phone' }, '"askFor" must be'],
+    [{ exam: { name: 'cks', minutes: 5 } }, '"ckad" or "cka"'],
+    [{ exam: { name: 'cka', minutes: 0 } }, 'from 1 to 240'],
+    [{ exam: { name: 'cka', minutes: 5 } }, 'by "name" only'],
+    [{ scoring: { points: [1] } }, 'one number for each'],
+    [{ scoring: { points: [1, -1] } }, 'The points for item 2 must be'],
+    [{ scoring: { points: [0, 0] } }, 'At least one item'],
+    [{ scoring: { hintPercent: 101 } }, 'from 0 to 100'],
+    [{ scoring: { hint: 1 } }, 'but not "hint"'],
     [{ items: [{ name: 'tour', version: '1.99' }] }, 'The "version" of lesson 1 must be "1.35" or'],
     [{ items: [{ text: 'a', version: '1.36' }] }, 'set its version in "machines"'],
     [{ format: 'kubarium/2' }, 'does not have the format'],
-    [{ title: '\n' }, 'The title of the assignment is missing.'],
+    [{ title: '\n' }, "The assignment's title is missing."],
     [{ items: [] }, 'has no lessons'],
     [{ items: new Array(21).fill({ name: 'tour' }) }, 'more than 20 lessons'],
     [{ items: [{ name: '../tour' }] }, 'Lesson 1 of the assignment needs'],

@@ -1,5 +1,6 @@
 // The result of one work. The page and the command show it without the code of a cluster.
 import { MINUTE } from '../../sim/env.ts';
+import type { TaskScore } from '../exam/task.ts';
 import type { Assignment } from './assignment.ts';
 import type { Work } from './hand-in.ts';
 
@@ -27,6 +28,7 @@ export const RESULTS = {
   alone: 'solved alone',
   hints: 'solved with hints',
   shown: 'shown',
+  partial: 'partly solved',
   unsolved: 'not solved',
   uncheckable: 'not checkable',
   waiting: 'not graded yet',
@@ -39,6 +41,8 @@ export interface Grade {
   readonly answers: readonly GradedGuess[];
   /** Two runs with a common mark are equal. */
   readonly marks: readonly string[];
+  /** Only exam tasks have one. */
+  readonly score?: TaskScore;
 }
 
 export const plainGrade = (kind: Grade['kind'], detail = ''): Grade => ({ kind, detail, answers: [], marks: [] });

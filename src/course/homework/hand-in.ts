@@ -31,6 +31,8 @@ export interface Work {
 
 export interface HandIn {
   readonly name: string;
+  /** The student ID or email address, if the assignment asks for one. It doesn't affect the seeds. */
+  readonly studentId?: string | undefined;
   /** The student's clock, as `Date.toISOString` writes it. */
   readonly date: string;
   /** The build that wrote the file. Each recording names its own. */
@@ -47,15 +49,15 @@ export const lessonHash = (text: string): string => hashOf(normalText(text));
 export const isVersionOf = (text: string, hash: string): boolean =>
   hash === lessonHash(text) || parseHeader(text)?.replaces.includes(hash) === true;
 
-export function handInText({ name, date, build, assignment, works }: HandIn): string {
-  const file = { format: HAND_IN_FORMAT, name, date, build, assignment: assignmentJson(assignment), works };
+export function handInText({ name, studentId, date, build, assignment, works }: HandIn): string {
+  const file = { format: HAND_IN_FORMAT, name, studentId, date, build, assignment: assignmentJson(assignment), works };
   return `${JSON.stringify(file)}\n`;
 }
 
 /** Throws HomeworkError. */
 export function parseHandIn(text: string): HandIn {
   const fields = fieldsOf(parseJson(text, 'hand-in', MAX_HAND_IN), 'hand-in', HAND_IN_FORMAT);
-  const { name, date, build, works } = fields;
+  const { name, studentId, date, build, works } = fields;
   const assignment = readAssignment(fields['assignment']);
   if (typeof date !== 'string' || !/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{3})?Z$/.test(date))
     throw new HomeworkError('The hand-in has no date of the form 2026-01-31T12:00:00Z.');
@@ -63,6 +65,7 @@ export function parseHandIn(text: string): HandIn {
     throw new HomeworkError('The hand-in does not have one work for each lesson of its assignment.');
   return {
     name: lineOf(name, "The student's name", MAX_NAME),
+    ...(studentId !== undefined && { studentId: lineOf(studentId, 'The student ID', MAX_NAME) }),
     date,
     build: lineOf(build, 'The build of the hand-in', 64),
     assignment,

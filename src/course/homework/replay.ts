@@ -10,6 +10,8 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { awaitsDrill, drillNow } from '../check/drill-now.ts';
+import { parseTask } from '../exam/parse-task.ts';
+import { scoreRun } from '../exam/score-run.ts';
 import { Judge } from '../judge.ts';
 import { lessonTextFor } from '../kubernetes-version.ts';
 import { parseLesson } from '../parse.ts';
@@ -17,7 +19,7 @@ import { progressOf } from '../progress.ts';
 import { isRightGuess } from '../verdict.ts';
 import { assignedVersion, hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
-import { MAX_RUN, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
+import { MAX_RUN, plainGrade, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
 import { isVersionOf, type Work } from './hand-in.ts';
 import { replayOf } from './replayed-run.ts';
 import { checkStart, followSetUp } from './set-up.ts';
@@ -27,6 +29,7 @@ const GRACE = 2 * SECOND;
 
 /** Gives a grade for every work. Throws only if the simulation fails. */
 export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<Grade> {
+  if (given.assignment.exam !== undefined) return gradeExamTask(given, maxRun);
   const version = assignedVersion(given.assignment.items[given.index]);
   const task = version === undefined ? given : { ...given, text: lessonTextFor(given.text, version) };
   const { assignment, index, student, text, work } = task;
@@ -58,6 +61,24 @@ export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<
     return uncheckable([versionMismatchOf(task), error.message].filter(Boolean).join(' '));
   } finally {
     placement.stop();
+  }
+}
+
+async function gradeExamTask(given: Task, maxRun: Micros): Promise<Grade> {
+  const { assignment, index, student, text, work } = given;
+  const { task, mistakes } = parseTask(text);
+  if (task === undefined) return uncheckable(`The task has an error on line ${mistakes[0]?.line}.`);
+  const mismatch = versionMismatchOf(given);
+  try {
+    const score = await scoreRun(task, seedOf(assignment, index, student, task.lesson), work.recording, maxRun);
+    if (score.points === score.maxPoints) return { ...plainGrade('alone'), score };
+    const percent = `${Math.round((100 * score.points) / score.maxPoints)}%`;
+    // The missing points may be due to the other version, so the teacher decides.
+    if (mismatch !== undefined) return { ...uncheckable(`${mismatch} The replay scores ${percent}.`), score };
+    return { ...plainGrade(score.points > 0 ? 'partial' : 'unsolved', percent), score };
+  } catch (error) {
+    if (!(error instanceof HomeworkError)) throw error;
+    return uncheckable([mismatch, error.message].filter(Boolean).join(' '));
   }
 }
 

@@ -43,11 +43,11 @@ interface State {
 export const useHomework = create<State>()(() => ({ all: new Map() }));
 
 /** Several students can share one browser. */
-export const keyOf = ({ assignment, name }: Pick<HandIn, 'assignment' | 'name'>): string =>
-  hashOf(`${assignmentId(assignment)} ${normalName(name)}`);
+export const keyOf = ({ assignment, name, studentId }: Pick<HandIn, 'assignment' | 'name' | 'studentId'>): string =>
+  hashOf(`${assignmentId(assignment)} ${normalName(name)}${studentId ? `\n${normalName(studentId)}` : ''}`);
 
-export const newHandIn = (assignment: Assignment, name: string): HandIn =>
-  dated({ name, assignment, works: assignment.items.map(() => null) });
+export const newHandIn = (assignment: Assignment, name: string, studentId?: string): HandIn =>
+  dated({ name, studentId, assignment, works: assignment.items.map(() => null) });
 
 export const dated = (handIn: Omit<HandIn, 'date' | 'build'>): HandIn => ({
   ...handIn,
