@@ -21,6 +21,8 @@ const AFTER_LAST_ON_LADDER = 7 * MINUTE;
 /** The homework to which a lesson belongs. */
 export interface Homework {
   readonly student: string;
+  /** The key of the stored homework, and this lesson's index in its assignment. */
+  readonly item?: { readonly key: string; readonly index: number };
   /** The help of earlier attempts. */
   readonly help: Help;
   /** Hears each change of the learner's work. `steps`: the number of finished steps. */

@@ -29,6 +29,8 @@ export interface Place {
   readonly drafts: readonly (readonly [string, string])[];
   /** They spare the learner another drill after a reload. The grader runs its own. */
   readonly verdicts?: readonly DrillVerdict[];
+  /** The id of the class lab in which the run began. No other run is shared with the teacher. */
+  readonly lab?: string | undefined;
 }
 
 export interface Resume extends Place {
@@ -71,6 +73,7 @@ export function readPlace({
   help,
   drafts,
   verdicts,
+  lab,
 }: Record<string, unknown>): Place | undefined {
   if (!isObject(start) || typeof start['at'] !== 'number' || !isObject(start['values'])) return undefined;
   if (typeof cursor !== 'number' || !Array.isArray(guesses)) return undefined;
@@ -83,6 +86,7 @@ export function readPlace({
       isObject(help) && isObject(help['hints']) && Array.isArray(help['shown']) ? (help as unknown as Help) : NO_HELP,
     drafts: Array.isArray(drafts) ? (drafts as unknown[]).filter(isDraft) : [],
     ...(Array.isArray(verdicts) && { verdicts: (verdicts as unknown[]).filter(isVerdict) }),
+    ...(typeof lab === 'string' && { lab }),
   };
 }
 

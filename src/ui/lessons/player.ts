@@ -14,7 +14,7 @@ import type { JudgedRun } from './judged-run.ts';
 import { Judges } from './judges.ts';
 import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
 import { Pace, skipToNextGoal, skipWait } from './pace.ts';
-import { keepPlace, NO_HELP, type Guesses, type Help, type Resume } from './place.ts';
+import { keepPlace, NO_HELP, type Guesses, type Help, type Place, type Resume } from './place.ts';
 import { mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
 import { valueOf } from './predictions.ts';
 import { usePresentQuestion } from './present-question.ts';
@@ -71,6 +71,9 @@ export class Player {
   readonly opening: Opening;
   /** Resolves when the learner can begin, or the set-up has failed. */
   readonly ready: Promise<void>;
+  /** Whether it continues an earlier run rather than starting a new cluster. */
+  readonly isResumed: boolean;
+  lab: Place['lab'];
   readonly #page: Page;
   readonly #pace = new Pace();
   readonly #ending = new AbortController();
@@ -87,6 +90,8 @@ export class Player {
   /** Replaces the page's run, and the open lesson. */
   constructor(page: Page, opening: Opening, resume?: Resume) {
     this.opening = opening;
+    this.isResumed = resume !== undefined;
+    this.lab = resume?.lab;
     this.#page = page;
     this.#scripts = new Scripts(page, this.#pace, () => this.shown);
     const before = usePlayer.getState().player;
@@ -237,7 +242,8 @@ export class Player {
     const guesses = new Map([...this.state.getState().guesses].filter(([name]) => asked.some((p) => p.name === name)));
     const place = { help: this.state.getState().help, drafts: [...(home?.run.work.state.getState().drafts ?? [])] };
     const note = 'The cluster is back at the start of this step.';
-    new Player(this.#page, this.opening, { ...place, start, recording, cursor: position.index, guesses, note });
+    const resume = { ...place, start, recording, cursor: position.index, guesses, note, lab: this.lab };
+    new Player(this.#page, this.opening, resume);
   }
 
   restart(): void {
@@ -335,16 +341,22 @@ export class Player {
 
   /** Stores the learner's place for a reload, and in the homework. */
   keepPlace(): void {
+    const [home, place] = [this.home, this.place()];
+    if (home === undefined || place === undefined) return;
+    keepPlace(this.opening, place);
+    this.opening.homework?.keep(place, progressOf(home.judge).done);
+  }
+
+  /** Undefined until the learner can begin. */
+  place(): Place | undefined {
     const { home } = this;
     const { cursor, guesses, help, phase } = this.state.getState();
     const start = this.#judges?.start;
-    if (home === undefined || start === undefined || (phase !== 'steps' && phase !== 'end')) return;
+    if (home === undefined || start === undefined || (phase !== 'steps' && phase !== 'end')) return undefined;
     const recording = workOf(home, start);
     const drafts = [...home.run.work.state.getState().drafts];
     const verdicts = this.#judges?.verdicts ?? [];
-    const place = recording && { start, recording, cursor, guesses, help, drafts, verdicts };
-    keepPlace(this.opening, place);
-    if (place) this.opening.homework?.keep(place, progressOf(home.judge).done);
+    return recording && { start, recording, cursor, guesses, help, drafts, verdicts, lab: this.lab };
   }
 
   /** `starts`: see `Scripts.play`. */
