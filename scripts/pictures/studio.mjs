@@ -22,9 +22,13 @@ export class Studio {
     page.setDefaultTimeout(120_000);
   }
 
+  goto(parameters) {
+    return this.page.goto(`${this.#address}#${parameters}`);
+  }
+
   /** Opens an example or a lesson, and waits until it stands. */
   async open(parameters) {
-    await this.page.goto(`${this.#address}#${parameters}&placement=in-thread`);
+    await this.goto(`${parameters}&placement=in-thread`);
     await this.page.locator('[aria-label=example][aria-busy=false], [data-step]').first().waitFor();
   }
 

@@ -116,6 +116,8 @@ export const PAGE_COMMANDS: readonly Command[] = [
   ...PALETTE_COMMANDS,
   ...VIEW,
   ...BAR_COMMANDS,
+  { name: 'CKAD practice exam', act: () => location.assign('#exam=ckad') },
+  { name: 'CKA practice exam', act: () => location.assign('#exam=cka') },
   ...MENU_COMMANDS.flat(),
 ];
 

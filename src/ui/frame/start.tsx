@@ -1,6 +1,6 @@
 import '../base/tokens.css';
 import '../base/base.css';
-import { Fragment, type ReactNode } from 'react';
+import { createElement, Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { insideOfAddress } from '../../observe/model/cutaways.ts';
 import { exampleNamed, EXAMPLES, OPENING } from '../examples/examples.ts';
@@ -14,6 +14,8 @@ import { isLoadError, reportUnexpected } from '../session/problems.ts';
 import { PageContext, RunContext } from '../session/use-run.ts';
 import { stayAboveKeyboard } from '../widgets/panes/phone.ts';
 import { App } from './app.tsx';
+import { Pane } from './dock/pane.tsx';
+import { Toast } from './notices.tsx';
 import { renderPage } from '../widgets/render-page.tsx';
 import { downloadRun, saveRun } from '../saved-work/rescue.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
@@ -50,14 +52,23 @@ export async function loadBranches(page: Page): Promise<Branches> {
 /** embed.html loads its code from here. An entry of its own would split the first load into many more files. */
 export const loadPoster = (): Promise<unknown> => import('../embed/poster.ts');
 
+const TERMINAL = (
+  <>
+    <Pane area="terminal" hasEditor hasRecords={false} isPlain />
+    <Toast />
+  </>
+);
+
 /** Gives `children` the page and its shown run. They mount again for each run and each branch. */
 export function Root({ page, children }: { readonly page: Page; readonly children: ReactNode }): ReactNode {
   const shown = useStore(page.state, (state) => state.guest ?? page);
   const { run, opened, switched } = useStore(shown.state);
+  const screen = useStore(page.state, (state) => state.screen);
+  const content = run && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>;
   return (
     <PageContext value={shown}>
       <RunContext value={run}>
-        {run !== undefined && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>}
+        {screen ? createElement(screen, { terminal: TERMINAL, children: content }) : content}
       </RunContext>
     </PageContext>
   );
@@ -70,14 +81,16 @@ function followAddress(page: Page): void {
   if (!role) void open();
   // Without the class's code, the page works alone.
   else void import('../class/start-class.tsx').then(({ startClass }) => startClass(page, role, open), open);
-  addEventListener('hashchange', () => {
-    if (location.hash.includes('=')) void openAddress(page);
+  addEventListener('hashchange', ({ oldURL }) => {
+    if (location.hash.includes('=')) void openAddress(page, oldURL);
   });
 }
 
-async function openAddress(page: Page): Promise<void> {
+async function openAddress(page: Page, previousUrl?: string): Promise<void> {
   try {
     const words = new URLSearchParams(location.hash.slice(1));
+    if (words.has('exam'))
+      return await (await import('../exam/open-exam.ts')).openExamAddress(page, words, previousUrl);
     const drill = words.get('drill');
     if (drill !== null) {
       void import('../drill/open-drill.ts').then(({ openDrillAddress }) => openDrillAddress(page, drill));

@@ -62,7 +62,7 @@ export const SECTIONS: readonly HelpSection[] = [
   { heading: 'Getting started', pages: ['page', 'terminal', 'helm', 'faults'].map(manualPage) },
   {
     heading: 'Learning',
-    pages: ['lessons', 'builder', 'kubeadm', 'cutaways', 'why', 'branches', 'charts'].map(manualPage),
+    pages: ['lessons', 'exam', 'builder', 'kubeadm', 'cutaways', 'why', 'branches', 'charts'].map(manualPage),
   },
   { heading: 'Teaching', pages: ['teaching', 'class', 'homework', 'write-a-lesson'].map(manualPage) },
   { heading: 'Testing your manifests', pages: ['drills', 'images', 'real-clients'].map(manualPage) },

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { EXAM_MINUTES, EXAM_NAMES, type ExamName } from '../../course/exam/curricula.ts';
 import type { ViewState } from '../stores/view-store.ts';
 import app from '../widgets/app.module.css';
 import { Icon } from '../base/icons.tsx';
@@ -18,6 +19,11 @@ const UNSAVED = "This browser can't save your progress, so download it.";
 const AT_RISK = `This browser may delete your progress. ${DELETION} Download it to keep it.`;
 
 const EXERCISES = 'Repair exercises';
+const EXAMS = 'Practice exams';
+const EXAM_SUMMARIES: Readonly<Record<ExamName, string>> = {
+  ckad: 'Timed tasks for application developers, with a score and a review.',
+  cka: 'Timed tasks for cluster administrators, with a score and a review.',
+};
 
 /** `shown`: the learner has reached the end with "Show me". */
 type Mark = 'done' | 'shown' | undefined;
@@ -49,7 +55,8 @@ export function CourseDialog(): ReactNode {
   const [search, setSearch] = useState('');
   const list = useRef<HTMLDivElement>(null);
   const found = COURSE.filter((entry) => matches(entry, search));
-  const parts = [...new Set(found.map(partOf))];
+  const exams = EXAM_NAMES.filter((name) => `${name} practice exams`.includes(search.trim().toLowerCase()));
+  const parts = [...new Set([...found.map(partOf), ...exams.map(() => EXAMS)])];
   const next = COURSE.find((entry) => markOf(entry) === undefined);
   const start = (how: (opener: typeof Opener) => Promise<void>): void => {
     import('./open-lesson.ts').then(how, () =>
@@ -84,7 +91,7 @@ export function CourseDialog(): ReactNode {
         />
       </nav>
       <div ref={list} className={css.course}>
-        {found.length === 0 && <p role="status">No lesson matches your search.</p>}
+        {parts.length === 0 && <p role="status">No lesson matches your search.</p>}
         {parts.map((part) => (
           <section key={part}>
             <h3>{part}</h3>
@@ -97,6 +104,7 @@ export function CourseDialog(): ReactNode {
                   </button>
                 </li>
               )}
+              {part === EXAMS && exams.map((name) => <ExamRow key={name} name={name} />)}
               {found
                 .filter((entry) => partOf(entry) === part)
                 .map((entry) => (
@@ -163,6 +171,20 @@ function ProgressButton(): ReactNode {
         }}
       />
     </label>
+  );
+}
+
+function ExamRow({ name }: { readonly name: ExamName }): ReactNode {
+  return (
+    <li>
+      <button type="button" onClick={() => location.assign(`#exam=${name}`)}>
+        <span className={css.number}>
+          <Icon name="latency" />
+        </span>{' '}
+        <b>{name.toUpperCase()} practice exam</b> <small>{EXAM_MINUTES} min</small>{' '}
+        <span className={css.summary}>{EXAM_SUMMARIES[name]}</span>
+      </button>
+    </li>
   );
 }
 

@@ -5,7 +5,7 @@ import { loadAgain } from './load-again.ts';
 import { hasModuleWorkers } from './module-workers.ts';
 
 /** Starts the hub in its own worker. `lost` is called when the worker dies. */
-export function connectHub(lost: (failure: Failure) => unknown): Hub {
+export function connectHub(lost: (failure: Failure) => unknown): Hub & { terminate(): void } {
   let worker = startWorker(lost);
   let remote = wrap<HubWorker>(worker);
   return {
@@ -25,6 +25,7 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub {
     hasWorkers: () => remote.hasWorkers(),
     allowWorkers: (isAllowed) => remote.allowWorkers(isAllowed),
     takeGateway: () => remote.takeGateway(),
+    terminate: () => worker.terminate(),
     restart() {
       worker.terminate();
       worker = startWorker(lost);

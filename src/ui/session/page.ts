@@ -1,3 +1,4 @@
+import type { ComponentType, ReactNode } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { GatewayOffer } from './gateway.ts';
 import type { Failure, Hub, OpenOptions } from './hub.ts';
@@ -17,6 +18,15 @@ export interface PageState {
   readonly started?: Started | undefined;
   /** The window shows this other page for a while. */
   readonly guest?: Page | undefined;
+  /** Replaces the ordinary page, as an exam does. */
+  readonly screen?: ComponentType<ScreenProps> | undefined;
+}
+
+export interface ScreenProps {
+  /** The ordinary page. */
+  readonly children: ReactNode;
+  /** Only the terminals and the editor. */
+  readonly terminal: ReactNode;
 }
 
 /** The run starts only after this, so a listener that loads on demand still sees the whole trace. */

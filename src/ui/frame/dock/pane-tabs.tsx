@@ -28,13 +28,16 @@ export interface PaneProps {
   readonly area: Front;
   readonly hasEditor: boolean;
   readonly hasRecords: boolean;
+  /** The pane is shown without the rest of the page, so it offers nothing that leads there. */
+  readonly isPlain?: boolean;
 }
 
 /** These records always have a tab. The menu has the others. */
 const MAIN_RECORDS: readonly RightTab[] = ['etcd', 'events', 'dashboard'];
 const MORE_RECORDS: readonly RightTab[] = ['messages', 'internet', 'invariants'];
 
-export function PaneTabs({ area, hasEditor, hasRecords, front }: PaneProps & { readonly front: Front }): ReactNode {
+export function PaneTabs(props: PaneProps & { readonly front: Front }): ReactNode {
+  const { area, hasEditor, hasRecords, isPlain, front } = props;
   const { sessions, session, right, edited, large, largeLeft, set } = useTabs();
   const hasTerminals = area === 'terminal';
   const isFirstScreen = useIsFirstScreen();
@@ -67,14 +70,18 @@ export function PaneTabs({ area, hasEditor, hasRecords, front }: PaneProps & { r
             chosen={{ terminal: String(session), editor: 'editor', records: right }[front]}
             choose={(value) => set(tabs.find((one) => one.value === value)?.change ?? {})}
           />
-          <CommandMenu label={hasRecords ? 'More panels' : 'More terminals'} className={css.more} groups={commands}>
+          <CommandMenu
+            label={hasRecords ? 'More panels' : 'More terminals'}
+            className={css.more}
+            groups={isPlain ? [[NEW_TERMINAL]] : commands}
+          >
             {isFirstScreen ? '' : 'More'}
           </CommandMenu>
-          {front === 'terminal' && <FollowButton kind="command" />}
+          {front === 'terminal' && !isPlain && <FollowButton kind="command" />}
           <span className={css.spacer} />
         </>
       )}
-      {front === 'terminal' && <TerminalStatus />}
+      {front === 'terminal' && !isPlain && <TerminalStatus />}
       {front === 'records' && right === 'etcd' && <RawLogSwitch />}
       {hasEditor && <span id="editor-tools" ref={leaveByEscape} className={css.tools} />}
       {hasTerminals && !hasEditor && !edited && <CommandButton command={OPEN_EDITOR} className={css.opener} />}
