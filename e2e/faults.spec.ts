@@ -90,7 +90,7 @@ test('the keyboard arms a fault, previews it on each stop and puts it there', as
   await machine('worker-2').focus();
   await expect(card()).toHaveText('Cut network: worker-2');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: /^Heal: no packets pass between worker-2/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Heal: traffic is blocked between worker-2/ })).toBeVisible();
   await machine('worker-2').focus();
   await page.keyboard.press('h');
   await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
@@ -111,7 +111,7 @@ test('the terminal lists the faults with the same words, and the page says what 
   await type('fault pause worker-1/kubelet');
   await expect(toast('kubelet on worker-1 is paused (fault pause worker-1/kubelet)')).toBeVisible();
   await type('fault heal all');
-  await expect(toast('kubelet on worker-1 runs again. Everything is healed.')).toBeVisible();
+  await expect(toast('kubelet on worker-1 is running again. Everything is healed.')).toBeVisible();
 });
 
 test('touch: a tap arms, a tap on the map injects', async ({ browser }) => {

@@ -160,7 +160,7 @@ describe('what is not simulated', () => {
     ],
     ['worker-1', "echo '/swap.img none swap sw 0 0' >> /etc/fstab; swapon -a", /does not simulate swap/],
     ['laptop', 'minikube start --extra-config=kubelet.max-pods=40', /--extra-config. It has no effect.\n.*config.yaml/],
-    ['laptop', 'minikube -p two start --nodes 3', /option --nodes.*cloud machine create.*option -p.*already runs/s],
+    ['laptop', 'minikube -p two start --nodes 3', /option --nodes.*cloud machine create.*option -p.*already running/s],
     ['laptop', 'kind create cluster --config kind.yaml', /option --config.*New cluster/s],
     ['laptop', 'psql -h localhost', /does not simulate database clients.*--image=postgres -- psql -h SERVICE/s],
     ['laptop', 'mongosh', /--image=mongo -- mongosh --host SERVICE/],

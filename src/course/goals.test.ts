@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { write } from '../observe/queries/trace.testing.ts';
+import { note, write } from '../observe/queries/trace.testing.ts';
 import { SECOND } from '../sim/env.ts';
 import { goalsOf } from './goals.ts';
 import { Judge } from './judge.ts';
@@ -106,4 +107,14 @@ describe('the judge', () => {
     judge.set('app', 'a');
     expect(judge.holds('not pods -l app={{app}}', 0)).toBe(true);
   });
+});
+
+it('does not ask for the Helm repository after it was added', () => {
+  const { lesson } = parseLesson(readFileSync(`${import.meta.dirname}/../lessons/19-helm-releases.md`, 'utf8'));
+  const judge = new Judge(lesson ?? expect.fail(), 1, { at: 2 * SECOND, values: {} });
+  const line = 'helm repo add kubarium https://charts.kubarium.example';
+  judge.see(note(3, { type: 'command.end', session: 1, line, status: 0 }, 'laptop/terminal'));
+  const [goal] = goalsOf(judge);
+  expect(goal?.note).not.toMatch(/repo/);
+  expect(goal).toMatchObject({ mark: 'next', note: expect.stringContaining('helm show') });
 });

@@ -23,6 +23,14 @@ it('accepts work on the wording of 0.7.0', () => {
   expect(lost, 'add each hash to "replaces"').toEqual([]);
 });
 
+it.each(['1.35', '1.36'] as const)('accepts work on the wording of 0.8.0 on Kubernetes %s', (version) => {
+  const hashes: Record<string, string> = JSON.parse(read('fixtures/lesson-hashes-0.8.0.json'))[version];
+  const lost = Object.entries(hashes).filter(
+    ([name, hash]) => !isVersionOf(lessonTextFor(read(`../lessons/${name}`), version), hash),
+  );
+  expect(lost, 'add each hash to "replaces"').toEqual([]);
+});
+
 it('has no template whose braces Prettier has pulled apart', () => {
   const names = readdirSync(`${import.meta.dirname}/../lessons`).filter((name) => name.endsWith('.md'));
   expect(

@@ -8,7 +8,7 @@ import { refuse } from '../unix/commands/refuse.ts';
 import { checked } from '../unix/commands/usage/checked.ts';
 
 const KERNEL = 'kernel';
-const ONLY_SOME = "Kubarium simulates only the kernel's messages about conntrack and a machine without memory\n";
+const ONLY_SOME = "Kubarium simulates only the kernel's messages about conntrack and running out of memory\n";
 
 /** The kernel's messages, with the seconds since the machine's start or with the date. */
 export const dmesg: Command = async (task) => {

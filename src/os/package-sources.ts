@@ -94,7 +94,7 @@ export const gpg: Command = async (task) => {
   const { flags, values, operands, unknown } = parseOptions(withLetters(task.argv.slice(1), letters), 'BDY', 'o');
   const [input] = operands;
   if (!flags.has('D') || unknown !== undefined || operands.some((word) => word.startsWith('--')))
-    return refuse(task, 'any other use than gpg --dearmor [--yes] [-o FILE]');
+    return refuse(task, 'anything other than gpg --dearmor [--yes] [-o FILE]');
   const key = dearmor(input === undefined ? await task.wait(readAll(task.stdin)) : task.fs.read(task.path(input)));
   const output = values.get('o') ?? (input && `${input}.gpg`);
   if (key === undefined || (output !== undefined && task.fs.isFile(task.path(output)) && !flags.has('Y'))) {

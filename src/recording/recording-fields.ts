@@ -15,6 +15,6 @@ export function wholeNumber(value: unknown, name: string): number {
 
 /** Cuts a text that is too long. It only labels something, so it must not keep a run from opening. */
 export function shortText(value: unknown, name: string, maxLength: number): string {
-  if (typeof value !== 'string') throw new RecordingError(`"${name}" is not a text`);
+  if (typeof value !== 'string') throw new RecordingError(`"${name}" is not a string`);
   return value.slice(0, maxLength);
 }

@@ -24,7 +24,7 @@ const family = (id: string, ...otherBranches: object[]) => ({ ...good, branch: {
 describe('a recording', () => {
   it('of a later format names the cause, whatever its other fields are', () => {
     expect(() => parseRecording({ format: 'kubarium/3' })).toThrow(
-      'a later version has saved it in the format "kubarium/3". Update Kubarium',
+      'it was saved by a newer version in the format "kubarium/3". Update Kubarium',
     );
   });
 
@@ -67,9 +67,9 @@ describe('a recording', () => {
     [{ ...good, otherBranches: [other('B')] }, 'a branch is not an object'],
     [family('A', other('G')), 'the id of a branch is not one of A, B, C, D, E, F'],
     [family('A', other('A')), 'two branches have the same id'],
-    [family('A', other('B', 'C'), other('C', 'B')), 'the parents of branch B form a circle'],
+    [family('A', other('B', 'C'), other('C', 'B')), 'the parents of branch B form a cycle'],
     [family('A', ...[...'BCDEFA'].map((id) => other(id))), 'more than 6 branches'],
-    [{ ...family('A', other('B')), choices: { a: 1 } }, 'does not list texts'],
+    [{ ...family('A', other('B')), choices: { a: 1 } }, 'does not have a list of strings'],
     [family('A', { ...other('B'), inputs: [1] }), 'input 1 is not an object'],
   ])('%#: if it is damaged, the message names the problem and the remedy', (value, message) => {
     expect(() => parseRecording(value)).toThrow(message);

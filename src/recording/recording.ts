@@ -59,14 +59,17 @@ function parseTimeline(given: Readonly<Record<string, unknown>>): Timeline {
 function parseFormat(format: unknown): Timeline['format'] {
   if (format === 'kubarium/1' || format === 'kubarium/2') return format;
   if (typeof format === 'string' && /^kubarium\/[1-9]\d{0,5}$/.test(format))
-    throw new RecordingError(`a later version has saved it in the format "${format}"`, 'Update Kubarium to open it.');
+    throw new RecordingError(
+      `it was saved by a newer version in the format "${format}"`,
+      'Update Kubarium to open it.',
+    );
   throw new RecordingError('its format is neither "kubarium/1" nor "kubarium/2"');
 }
 
 function parseChoices(value: unknown): Choices {
   const isList = (values: unknown) => Array.isArray(values) && values.every((each) => typeof each === 'string');
   if (!isObject(value) || !Object.values(value).every(isList))
-    throw new RecordingError('"choices" does not list texts for each subject');
+    throw new RecordingError('"choices" does not have a list of strings for each subject');
   return value as Choices;
 }
 

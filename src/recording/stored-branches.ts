@@ -96,6 +96,6 @@ function checkFamily(labels: readonly BranchLabel[]): void {
   for (const { id } of labels) {
     let ancestor = parents.get(id);
     for (let step = 0; ancestor !== undefined && step < labels.length; step++) ancestor = parents.get(ancestor);
-    if (ancestor !== undefined) throw new RecordingError(`the parents of branch ${id} form a circle`);
+    if (ancestor !== undefined) throw new RecordingError(`the parents of branch ${id} form a cycle`);
   }
 }

@@ -351,7 +351,7 @@ const pkey: Run = async (task, options) => {
 
 const dgst: Run = async (task, options) => {
   if (options.words.some((word) => word !== '-sha256' && word !== '-hex'))
-    return refuse(task, 'other digests than SHA-256 of stdin');
+    return refuse(task, 'digests other than SHA-256 of stdin');
   await task.print(`SHA2-256(stdin)= ${hexOf(sha256(textToBytes(await options.input()))).join('')}\n`);
   return 0;
 };

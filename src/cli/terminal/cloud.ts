@@ -66,7 +66,7 @@ async function machine(
     ]);
   if (verb === 'create') {
     const wanted = name ?? nextName(items);
-    if (items.some((each) => each.name === wanted)) return `machine "${wanted}" exists already\n`;
+    if (items.some((each) => each.name === wanted)) return `machine "${wanted}" already exists\n`;
     await client.send('PUT', `instances/${wanted}`, zone === undefined ? {} : { zone });
     return `machine "${wanted}" created\n`;
   }

@@ -34,7 +34,7 @@ const FAILURES: readonly DownloadFailure['failure'][] = [
   'no-branch',
   'server',
 ];
-const DAMAGED: DownloadFailure = { failure: 'server', text: 'the recording has a damaged answer' };
+const DAMAGED: DownloadFailure = { failure: 'server', text: 'the recording contains a damaged response' };
 
 export function parseDownload(text: string): Download | DownloadFailure {
   const value = parsed(text);

@@ -15,7 +15,7 @@ import type { Session } from './laptop.ts';
 import { checked } from '../../unix/commands/usage/checked.ts';
 import { refuse } from '../../unix/commands/refuse.ts';
 
-const USAGE = `This cluster understands the minikube commands of tutorials:
+const USAGE = `This cluster supports the minikube commands that tutorials use:
 
   minikube status
   minikube ip
@@ -30,10 +30,10 @@ const USAGE = `This cluster understands the minikube commands of tutorials:
 
 /** Here, the page has the tasks of these commands. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
-  stop: 'The page stops this cluster: press its pause button.',
+  stop: 'To stop this cluster, press the pause button on the page.',
   delete: 'The page keeps this cluster until you start a new one.',
-  dashboard: 'Open the tab Dashboard of this page.',
-  tunnel: 'The cloud gives services of type LoadBalancer their addresses. A cluster without a cloud has none.',
+  dashboard: 'Open the Dashboard tab on this page.',
+  tunnel: 'LoadBalancer Services get their external IPs from the cloud. Without a cloud, they stay pending.',
 };
 
 interface Items<T> {

@@ -12,6 +12,6 @@ export const standIn: Command = async (task) => {
     if ((await upload(task, { image, standIn: true }, undefined, image)) === undefined) return 1;
     await task.print(`The registry serves a stand-in for ${image}. It does not run the real program.\n`);
   }
-  await task.print('A waiting pod gets it at its next pull, in five minutes at most.\n');
+  await task.print('A waiting Pod picks it up on its next image pull, within five minutes.\n');
   return 0;
 };

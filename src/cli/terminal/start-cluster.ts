@@ -19,7 +19,7 @@ const WAYS_OUT: readonly (readonly [options: string, advice: string])[] = [
   ['--container-runtime', 'The container runtime is always containerd.'],
   [
     '--cpus --disk-size --memory',
-    'All machines have the same size. For more room, add a worker with: cloud machine create',
+    'All machines have the same size. For more capacity, add a worker with: cloud machine create',
   ],
   ['--feature-gates', 'The cluster has its default feature gates. For others, use a real cluster.'],
 ];
@@ -38,7 +38,7 @@ export async function startCluster(task: Task, words: readonly string[]): Promis
     if (advice !== undefined) await task.printError(`${advice}\n`);
     if (option === '--image' || option === '--kubernetes-version') await task.printError(versionAdvice(task));
   }
-  await task.print('The cluster already runs, and kubectl uses it.\n');
+  await task.print('The cluster is already running, and kubectl is configured to use it.\n');
   return 0;
 }
 

@@ -42,7 +42,7 @@ export const visit: Command = async (task) => {
     return status === 200 ? 0 : 1;
   } catch (error) {
     if (!(error instanceof RpcFailure)) throw error;
-    await task.printError(`visit: the machine ${Internet.host} does not answer\n`);
+    await task.printError(`visit: the machine ${Internet.host} is not responding\n`);
     return 1;
   }
 };
@@ -68,7 +68,7 @@ async function list(task: Task): Promise<number> {
   const { body } = await ask(task, 'GET', '');
   const visitors = JSON.parse(body) as readonly VisitorState[];
   if (visitors.length === 0) {
-    await task.print('No regular visits. Try: visit http://10.0.0.21:30080/ every 500ms\n');
+    await task.print('No recurring requests. Try: visit http://10.0.0.21:30080/ every 500ms\n');
     return 0;
   }
   const columns = COLUMNS.filter(([, , isUsed]) => isUsed === undefined || visitors.some(isUsed));
@@ -118,11 +118,11 @@ function parseWords(words: readonly string[]): VisitorsInput | string {
   let visit: Visit = { url: first, ...(resolve === undefined || resolve === '' ? {} : { resolve }) };
   while (options.length > 0) {
     const [name = '', text] = options.splice(0, 2);
-    if (!['every', 'timeout', 'retries', 'via'].includes(name)) return `visit: unknown word "${name}"\n${USAGE}`;
+    if (!['every', 'timeout', 'retries', 'via'].includes(name)) return `visit: unknown option "${name}"\n${USAGE}`;
     if (text === undefined) return `visit: "${name}" needs a value\n${USAGE}`;
     if (name in visit) return `visit: "${name}" is given twice\n`;
     const [value, wanted] =
-      name === 'retries' ? [countOf(text), 'a number such as 3'] : [intervalOf(text), 'a time such as 500ms or 2s'];
+      name === 'retries' ? [countOf(text), 'a number such as 3'] : [intervalOf(text), 'a duration such as 500ms or 2s'];
     if (value === undefined && name !== 'via') return `visit: "${name}" needs ${wanted}, not "${text}"\n`;
     visit = { ...visit, [name]: name === 'via' ? text : value };
   }

@@ -27,7 +27,7 @@ export const yq: Command = checked('yq', async (task) => {
   const inputFormat = /^=?j/.test(values.get('p') ?? '') ? 'json' : 'yaml';
   const asJson = flags.has('j') || /^=?j/.test(values.get('o') ?? '');
   if (/^=?[^=ajy]/.test(values.get('o') ?? '') || /^=?[^=ajy]/.test(values.get('p') ?? ''))
-    return refuse(task, 'other formats than YAML and JSON');
+    return refuse(task, 'formats other than YAML and JSON');
   try {
     const filter = parse((expression ?? '.').replace(/\b(?:str)?env\((\w+)\)/g, 'env.$1'));
     const variables = { ENV: Object.fromEntries(task.vars) };

@@ -17,7 +17,7 @@ async function render(task: Task, page: string, exchange?: Exchange): Promise<Ou
   } catch (error) {
     if (!(error instanceof Unsupported)) throw error;
     task.context.onNotExecuted?.('Kubarium runs only short PHP scripts');
-    await task.printError(`Kubarium cannot run this program: it understands no "${error.message}".\n`);
+    await task.printError(`Kubarium cannot run this program: it does not understand "${error.message}".\n`);
     return undefined;
   }
 }

@@ -71,7 +71,7 @@ const run: Command = async (task) => {
     await task.print((text[1]?.replaceAll('\\n', '\n') ?? text[2] ?? '') + end);
     return 0;
   }
-  await task.printError('perl: this simulated image runs only `print` of a text and `print bpi(N)`\n');
+  await task.printError('perl: this simulated image runs only `print` with a string and `print bpi(N)`\n');
   return 2;
 };
 

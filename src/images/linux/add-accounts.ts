@@ -24,7 +24,7 @@ export const addAccount: Command = async (task) => {
     if (task.fs.user.uid !== 0) throw new AccountError(dialect.notRoot);
     if (!/^[\w.@$-]+$/.test(name)) throw new AccountError(`invalid name '${name}'`);
     if (task.name === 'usermod') {
-      if (!options.has('append')) return await refuse(task, 'other changes than -aG');
+      if (!options.has('append')) return await refuse(task, 'changes other than -aG');
       join(call, name, options.get('groups')?.split(',') ?? []);
     } else if (group !== undefined && (task.name === 'addgroup' || options.size === 0)) join(call, name, [group]);
     else if (task.name.includes('group')) addGroup(call, name, options.get('gid'));

@@ -34,7 +34,7 @@ async function obey(
 ): Promise<{ readonly ok: boolean; readonly text: string }> {
   if ('stop' in input) {
     const stopped = visitors.stop(input.stop);
-    return { ok: stopped, text: stopped ? '' : `no regular visits to ${input.stop}` };
+    return { ok: stopped, text: stopped ? '' : `no recurring requests to ${input.stop}` };
   }
   if (isRegular(input)) {
     const mistake = visitors.begin(input);

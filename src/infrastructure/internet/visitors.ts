@@ -23,7 +23,7 @@ interface Visitor {
   cancel: Cancel;
 }
 
-const TOO_MANY: VisitResult = { error: `Kubarium simulates at most ${MAX_WAITING_VISITS} waiting visits`, took: 0 };
+const TOO_MANY: VisitResult = { error: `Kubarium simulates at most ${MAX_WAITING_VISITS} pending requests`, took: 0 };
 
 /** Everybody on the internet who opens an address of the cluster. An `internet` note records the result of each visit. */
 export class Visitors {

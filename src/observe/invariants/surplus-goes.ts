@@ -57,7 +57,7 @@ export const surplusGoes: Invariant = {
         surpluses.set(key, surplus);
         if (leads && event.at - Math.max(surplus.since, since) > BOUND) {
           surpluses.set(key, { count, since: event.at });
-          return `${key} has had ${count} pods too many for ${Math.floor((event.at - surplus.since) / SECOND)} s`;
+          return `${key} has had ${count} surplus Pods for ${Math.floor((event.at - surplus.since) / SECOND)} s`;
         }
       }
       return undefined;

@@ -32,8 +32,8 @@ export const clockSkewFault: Fault<ClockSkew> = {
   targets: ({ host }) => [host],
   describe({ host, skew, drifts }) {
     const size = showMicros(skew < 0 ? -skew : skew);
-    if (drifts) return `the clock of ${host} ${skew < 0 ? 'loses' : 'gains'} ${size} in every second`;
-    return `the clock of ${host} is ${size} ${skew < 0 ? 'slow' : 'fast'}`;
+    if (drifts) return `the clock on ${host} ${skew < 0 ? 'loses' : 'gains'} ${size} per second`;
+    return `the clock on ${host} is ${size} ${skew < 0 ? 'slow' : 'fast'}`;
   },
   follows: () => ['Timers are not affected.'],
   inject(world, { host, skew, drifts }) {
@@ -46,7 +46,7 @@ export const clockSkewFault: Fault<ClockSkew> = {
         const gained = drifts ? skewAt({ offset: 0, drift: skew, since }, healed.now) : skew;
         addSkew(healed, target, -gained, drifts ? -skew : 0);
         const right = skewAt(target.skew, healed.now) === 0 && target.skew.drift === 0;
-        return `the clock of ${host} is ${right ? 'right again' : 'still wrong'}`;
+        return `the clock on ${host} is ${right ? 'right again' : 'still wrong'}`;
       },
     };
   },
@@ -56,7 +56,6 @@ export const clockSkewFault: Fault<ClockSkew> = {
 export function parseSkew(offset: string): Omit<ClockSkew, 'host'> {
   const drifts = offset.endsWith('/s');
   const size = parseMicros(offset.slice(1, drifts ? -2 : undefined), 'the offset');
-  if (drifts && size >= SECOND)
-    throw new UsageError(`a clock can drift by less than 1s in a second, not by "${offset}"`);
+  if (drifts && size >= SECOND) throw new UsageError(`the drift must be less than 1s per second, not "${offset}"`);
   return { skew: offset.startsWith('-') ? -size : size, drifts };
 }

@@ -39,7 +39,7 @@ export function cloudApiFault(
       return {
         heal(healed) {
           tell(healed, trouble, undefined);
-          return "the cloud's API answers again";
+          return 'the cloud API is responding again';
         },
       };
     },

@@ -5,6 +5,6 @@ export const cloudSlowFault = cloudApiFault('slow', {
   label: 'Slow cloud API',
   key: 'a',
   summary: 'delays every cloud API response by 20 s',
-  state: "the cloud's API is slow",
+  state: 'the cloud API is slow',
   follows: 'Changes to machines, disks and load balancers take longer.',
 });

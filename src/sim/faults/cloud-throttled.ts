@@ -5,6 +5,6 @@ export const cloudThrottledFault = cloudApiFault('throttled', {
   label: 'Throttled cloud API',
   key: 'q',
   summary: 'limits the cloud API to one request every 10 s; the others get 429',
-  state: "the cloud's API throttles its clients",
+  state: 'the cloud API is throttling its clients',
   follows: 'Clients retry later, so changes are delayed.',
 });

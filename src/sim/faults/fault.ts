@@ -55,13 +55,13 @@ export function hostNamed<H extends SceneHost>(scene: { readonly hosts: Readonly
   if (host !== undefined) return host;
   // The host of outside clients has another name on the map.
   const names = [...scene.hosts.keys()].filter((host) => host !== 'door');
-  throw new UsageError(`unknown machine "${name}"; there are: ${names.join(', ')}`);
+  throw new UsageError(`unknown machine "${name}"; expected one of: ${names.join(', ')}`);
 }
 
 /** A machine that has power. */
 export function poweredHost<H extends SceneHost>(scene: { readonly hosts: ReadonlyMap<string, H> }, name: string): H {
   const host = hostNamed(scene, name);
-  if (!host.on) throw new UsageError(`${name} is off already; use: power-on ${name}`);
+  if (!host.on) throw new UsageError(`${name} is already off; use: power-on ${name}`);
   return host;
 }
 

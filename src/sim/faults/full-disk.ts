@@ -17,7 +17,7 @@ export const fullDiskFault: Fault<{ readonly host: string }> = {
   },
   parse: (words, scene) => ({ host: hostNamed(scene, onlyWord(words, fullDiskFault)).name }),
   targets: ({ host }) => [host],
-  describe: ({ host }) => `the disk of ${host} is full`,
+  describe: ({ host }) => `the disk on ${host} is full`,
   follows: ({ host }, scene) => [
     'Every write fails with "no space left on device".',
     ...(runs(hostNamed(scene, host), 'etcd') ? ['Its etcd member exits because it can no longer persist writes.'] : []),
@@ -28,7 +28,9 @@ export const fullDiskFault: Fault<{ readonly host: string }> = {
     return {
       heal(healed) {
         setDiskFull(healed, target, -1);
-        return target.disk.full === 0 ? `the disk of ${host} has room again` : `the disk of ${host} is still full`;
+        return target.disk.full === 0
+          ? `the disk on ${host} has free space again`
+          : `the disk on ${host} is still full`;
       },
     };
   },

@@ -69,7 +69,7 @@ export function parseFault(command: string, scene: Scene): ParsedFault {
     const meant = words.map(faultNamed).find((found) => found !== undefined);
     if (meant !== undefined) throw usage(meant);
     const names = faults.map((candidate) => candidate.name).join(', ');
-    throw new UsageError(`unknown fault "${name}"; there are: ${names}, heal`);
+    throw new UsageError(`unknown fault "${name}"; expected one of: ${names}, heal`);
   }
   try {
     return { fault, args: fault.parse(words, scene) };
@@ -84,7 +84,7 @@ function listOfFaults(): string {
   const lines = [...faults, HEAL].map(
     ({ name, label, summary }) => `  ${name.padEnd(17)}${label.padEnd(21)}${summary}`,
   );
-  return `Faults (\`fault NAME\` tells how to use one):\n${lines.join('\n')}`;
+  return `Faults (\`fault NAME\` shows how to use one):\n${lines.join('\n')}`;
 }
 
 const HEAL = {

@@ -32,6 +32,6 @@ export const latencyFault: Fault<Latency> = {
   },
   inject: (world, args) =>
     disturb(world, args, { delay: args.delay, jitter: args.jitter }, (still) =>
-      still ? 'some packets are still slow' : 'packets are fast again',
+      still ? 'some packets are still slow' : 'latency is back to normal',
     ),
 };

@@ -102,7 +102,7 @@ export function parsePercent(word: string, what: string): number {
   const match = /^(\d{1,3})(?:\.(\d{1,4}))?%$/.exec(word);
   const share = match === null ? -1 : Number(match[1]) * 10_000 + Number((match[2] ?? '').padEnd(4, '0'));
   if (share <= 0 || share > 1_000_000) {
-    throw new UsageError(`${what} must lie between 0.0001% and 100%, not "${word}"`);
+    throw new UsageError(`${what} must be between 0.0001% and 100%, not "${word}"`);
   }
   return share;
 }

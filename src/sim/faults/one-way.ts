@@ -18,9 +18,9 @@ export const oneWayFault: Fault<Links> = {
     return { ...parseLinks(words, scene), oneWay: true };
   },
   targets: linkTargets,
-  describe: (links) => `no packets pass ${showLinks(links)}`,
+  describe: (links) => `traffic is blocked ${showLinks(links)}`,
   follows: () => ['The other direction still works, so requests arrive but responses are lost.'],
   outage: (links, scene) => ({ stopped: [], cuts: directionsOf(links, scene) }),
   inject: (world, links) =>
-    disturb(world, links, { cut: true }, (still) => (still ? 'some links are still cut' : 'packets pass again')),
+    disturb(world, links, { cut: true }, (still) => (still ? 'some links are still cut' : 'traffic is flowing again')),
 };

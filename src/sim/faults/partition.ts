@@ -18,9 +18,9 @@ export const partitionFault: Fault<Links> = {
     return parseLinks(words, scene);
   },
   targets: linkTargets,
-  describe: (links) => `no packets pass ${showLinks(links)}`,
+  describe: (links) => `traffic is blocked ${showLinks(links)}`,
   follows: () => ['All machines keep running. Connections stall and then time out.'],
   outage: (links, scene) => ({ stopped: [], cuts: directionsOf(links, scene) }),
   inject: (world, links) =>
-    disturb(world, links, { cut: true }, (still) => (still ? 'some links are still cut' : 'packets pass again')),
+    disturb(world, links, { cut: true }, (still) => (still ? 'some links are still cut' : 'traffic is flowing again')),
 };

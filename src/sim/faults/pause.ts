@@ -17,7 +17,7 @@ export const pauseFault: Fault<{ readonly target: string }> = {
   parse(words, scene) {
     const word = onlyWord(words, pauseFault);
     const target = word.includes('/') ? processNamed(scene, word) : poweredHost(scene, word);
-    if (target.paused) throw new UsageError(`${word} is paused already; use: heal pause`);
+    if (target.paused) throw new UsageError(`${word} is already paused; use: heal pause`);
     return { target: 'id' in target ? target.id : target.name };
   },
   targets: ({ target }) => [target],
@@ -34,7 +34,7 @@ export const pauseFault: Fault<{ readonly target: string }> = {
       heal(healed) {
         if (isOver()) return `${name} is no longer paused: it was stopped`;
         setPaused(healed, paused, false);
-        return `${name} runs again`;
+        return `${name} is running again`;
       },
       isOver,
     };

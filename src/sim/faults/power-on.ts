@@ -9,7 +9,7 @@ export const powerOnFault: Fault<{ readonly host: string }> = {
   verb: 'powered on',
   parse(words, scene) {
     const host = hostNamed(scene, onlyWord(words, powerOnFault));
-    if (host.on) throw new UsageError(`${host.name} is on already`);
+    if (host.on) throw new UsageError(`${host.name} is already on`);
     return { host: host.name };
   },
   targets: ({ host }) => [host],

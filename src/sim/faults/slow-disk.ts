@@ -34,7 +34,7 @@ export const slowDiskFault: Fault<SlowDisk> = {
       heal() {
         disk.slowness -= delay;
         return disk.slowness === 0
-          ? `the disk of ${host} has its speed again`
+          ? `the disk on ${host} is back to normal speed`
           : `each fsync on ${host} still takes ${showMicros(disk.slowness)} longer`;
       },
     };

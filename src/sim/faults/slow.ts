@@ -28,7 +28,7 @@ export const slowFault: Fault<Slow> = {
     const host = poweredHost(scene, slash < 0 ? target : target.slice(0, slash)).name;
     if (slash >= 0) processNamed(scene, target);
     const times = /^\d{1,4}x$/.test(factor) ? Number(factor.slice(0, -1)) : 0;
-    if (times < 2 || times > MOST) throw new UsageError(`the factor must lie between 2x and ${MOST}x, not "${factor}"`);
+    if (times < 2 || times > MOST) throw new UsageError(`the factor must be between 2x and ${MOST}x, not "${factor}"`);
     return { host, process: slash < 0 ? undefined : target.slice(slash + 1), times };
   },
   targets: (args) => [idOf(args)],
@@ -46,7 +46,7 @@ export const slowFault: Fault<Slow> = {
       heal(healed) {
         target.slowdowns.splice(target.slowdowns.indexOf(slowdown), 1);
         review(healed, target);
-        return target.slowdowns.length === 0 ? `${name} has its CPU again` : `something on ${host} is still slow`;
+        return target.slowdowns.length === 0 ? `${name} is back to normal speed` : `something on ${host} is still slow`;
       },
     };
   },

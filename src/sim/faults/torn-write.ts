@@ -40,7 +40,7 @@ export const tornWriteFault: Fault<{ readonly host: string }> = {
       heal(healed) {
         if (target.disk.tear === tear) target.disk.tear = undefined;
         // Another fault may have cut the power before: then that one gives it back.
-        if (!torn) return `the next write on ${host} will be whole`;
+        if (!torn) return `the next write on ${host} will complete normally`;
         powerOn(healed, target);
         return `${host} is powered on again`;
       },

@@ -25,7 +25,7 @@ export const zoneOutageFault: Fault<ZoneOutage> = {
     const hosts = poweredIn(scene, zone);
     if (hosts.length > 0) return { zone, hosts };
     const zones = new Set([...scene.hosts.values()].flatMap((host) => host.zone ?? []));
-    throw new UsageError(`no machine with power is in "${zone}"; zones: ${[...zones].join(', ')}`);
+    throw new UsageError(`no machine is powered on in "${zone}"; zones: ${[...zones].join(', ')}`);
   },
   targets: ({ hosts }) => hosts,
   describe: ({ zone }) => `zone ${zone} has no power`,

@@ -216,7 +216,7 @@ function differingThreads(): Partial<Relay> {
 
 test.each([
   ['one of them cannot be loaded', 'A worker failed', {}, failsToLoad],
-  ['the rerun goes another way', 'went another way', differingThreads(), undefined],
+  ['the rerun goes another way', 'diverged', differingThreads(), undefined],
 ])('workers never lead if %s, and the run says why', async (_, reason, relay, create) => {
   const { placement, sim, states, rest, check } = open(SCRIPTED, relay, create);
   await rest();

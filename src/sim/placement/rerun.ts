@@ -33,7 +33,7 @@ export class Rerun {
     const { horizon, inputs } = this.#original;
     if (horizon === this.#target) {
       if (this.#kernel.hash() === this.#original.hash()) return true;
-      throw new Error('The run went another way when it was repeated for the workers. This is a bug in Kubarium.');
+      throw new Error('The run diverged when it was replayed for the Web Workers. This is a bug in Kubarium.');
     }
     for (const input of withMutes(inputs))
       if (input.at >= this.#target && input.at < horizon) this.#kernel.addInput(input);

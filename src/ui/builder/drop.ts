@@ -58,10 +58,10 @@ function refusalOf(run: Run, { place, label }: Part, host: string | undefined): 
   if (role !== 'worker' && role !== 'control-plane') return `${label} needs one of the cluster's machines.`;
   if (place === 'worker')
     return role === 'worker'
-      ? `${host} has its kubelet already.`
+      ? `${host} already has a kubelet.`
       : 'This part joins a worker. A control plane machine gets its kubelet when kubeadm sets it up.';
   if (role === 'worker') return `${host} is a worker, and this part belongs to the control plane.`;
   return place === 'first-control-plane'
     ? `${host} gets all its components at once, when you add it as a control plane machine.`
-    : `${host} is a control plane machine already.`;
+    : `${host} is already a control plane machine.`;
 }

@@ -267,7 +267,7 @@ export const EXAMPLES: readonly Example[] = [
   },
   {
     name: 'liveness-rush',
-    title: 'A probe in a rush',
+    title: 'A liveness probe under load',
     shows: 'A liveness probe queues behind requests, so the kubelet kills a container that is just busy.',
     mode: 'apps',
     files: ['examples/liveness-rush.yaml'],
@@ -285,7 +285,7 @@ export const EXAMPLES: readonly Example[] = [
   },
   {
     name: 'retry-storm',
-    title: 'Retries after a rush',
+    title: 'A retry storm',
     shows: 'Visitors retry failed requests, which keeps the shop down after the traffic spike ends.',
     mode: 'apps',
     files: ['examples/retry-storm.yaml'],

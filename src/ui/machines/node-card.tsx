@@ -202,7 +202,7 @@ function Rules({ box, writer, deadEnds }: { box: Box; writer: Box | undefined; d
       <div
         className={css.rules}
         style={boxStyle(box)}
-        title={`kube-proxy writes these rules, and the kernel forwards each request by them.${failing ? ' They still lead to Pods that don’t respond.' : ''}`}
+        title={`kube-proxy writes these rules, and the kernel uses them to forward each request.${failing ? ' They still route to Pods that don’t respond.' : ''}`}
         data-rules={failing ? 'failing' : ''}
       >
         <span translate="no">iptables</span>

@@ -37,7 +37,7 @@ export async function clone(
   if (list.status === 404) return notFound(repository, branch, signal);
   if (list.status !== 200) return { failure: 'server', text: refusalText(list) };
   const tree = parseTree(list.body);
-  if (tree === undefined) return { failure: 'server', text: 'the answer of GitHub is no list of files' };
+  if (tree === undefined) return { failure: 'server', text: 'the response from GitHub is not a file list' };
   const { paths, leftOut } = choose(tree.entries);
   const { files, failed } = await downloadAll(`${RAW}/${repository}/${escaped(branch)}`, paths, signal);
   return { files, missing: [...summary(leftOut, false), ...summary(failed, true)], truncated: tree.truncated };
@@ -86,8 +86,8 @@ function choose(entries: readonly Entry[]): { readonly paths: string[]; readonly
   const leftOut: Lacking = new Map();
   let total = 0;
   const objection = ({ path, size, isLink }: Entry): string | undefined => {
-    if (isLink) return 'Kubarium clones no links or submodules';
-    if (BINARY.test(path)) return 'Kubarium clones no pictures, archives or programs';
+    if (isLink) return 'Kubarium does not clone links or submodules';
+    if (BINARY.test(path)) return 'Kubarium does not clone images, archives or binaries';
     if (size > MAX_FILE_MB * MB) return `over Kubarium's limit of ${MAX_FILE_MB} MB for a file`;
     if (paths.length >= MAX_FILES) return `over Kubarium's limit of ${MAX_FILES} files`;
     return total + size > MAX_TOTAL_MB * MB ? `over Kubarium's limit of ${MAX_TOTAL_MB} MB for a clone` : undefined;

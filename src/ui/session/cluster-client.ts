@@ -25,7 +25,7 @@ export function createClusterClient({ control, dashboard, options }: Run): RawCl
         send: (data, channel = 0) => void control.request({ t: 'data', id, channel, data }),
         end: () => void control.request({ t: 'end', id }),
         cancel() {
-          if (open.delete(id)) void control.request({ t: 'cancel', id, why: 'the dashboard needs it no more' });
+          if (open.delete(id)) void control.request({ t: 'cancel', id, why: 'the dashboard no longer needs it' });
         },
       };
     },

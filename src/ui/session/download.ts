@@ -24,7 +24,7 @@ export const AT_ONCE = 8;
 const REASONS: Readonly<Record<number, string>> = { 403: 'Forbidden', 404: 'Not Found' };
 /** GitHub counts the requests of each public address. Only its API, which clones and charts need, has the limit of 60. */
 export const RATE_LIMIT =
-  "your network has reached GitHub's rate limit. All computers of a school share it, and it allows 60 clones or charts an hour. Try again later, or drop the files on the page";
+  "your network has reached GitHub's rate limit. All computers on a school network share it, and it allows 60 clones or charts an hour. Try again later, or drop the files on the page";
 
 /** Reads a file that a command in the terminal wants. Undefined: this computer has no connection, or the signal ended the download. */
 export async function download(

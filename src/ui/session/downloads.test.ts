@@ -108,8 +108,8 @@ describe('git clone', () => {
       'warning: the repository is so large that GitHub truncated its list of files',
       "warning: left out 1 file (over Kubarium's limit of 1 MB for a file): big.sql",
       "warning: left out 4 files (over Kubarium's limit of 300 files): 299.go, 300.go, 301.go, ...",
-      'warning: left out 1 file (Kubarium clones no links or submodules): vendor',
-      'warning: left out 1 file (Kubarium clones no pictures, archives or programs): logo.png',
+      'warning: left out 1 file (Kubarium does not clone links or submodules): vendor',
+      'warning: left out 1 file (Kubarium does not clone images, archives or binaries): logo.png',
       'b/web.yaml',
       '[0]',
     ]);
@@ -140,7 +140,7 @@ describe('git clone', () => {
     ['', status(403, '{"message":"API rate limit exceeded"}'), "GitHub's rate limit"],
     ['', status(429), "GitHub's rate limit"],
     ['', status(502), 'GitHub answered 502'],
-    ['', status(200, '<html>Log in to this network'), 'no list of files'],
+    ['', status(200, '<html>Log in to this network'), 'not a file list'],
     ['', () => Promise.reject(new TypeError('offline')), 'Could not resolve host: github.com'],
   ])('%#: names the cause when it gets nothing', async (flags, server, cause) => {
     connect(server);
@@ -167,7 +167,7 @@ describe('a download', () => {
     "says that a school shares GitHub's rate limit: %s",
     async (line) => {
       connect(status(429, '429: Too Many Requests'));
-      expect(await run(line)).toMatch(/All computers of a school share it, .*\n\[[1-9]\d*\]$/);
+      expect(await run(line)).toMatch(/All computers on a school network share it, .*\n\[[1-9]\d*\]$/);
     },
   );
 
@@ -219,7 +219,7 @@ describe('a run from a recording', () => {
     ['{"version":"1.0","files":"x"}', 'Receiving objects: 100% (2/2), done.\n[0]'],
     ['{"version":2,"files":{"a":"x"},"missing":[],"truncated":false}', 'Receiving objects: 100% (1/1), done.\n[0]'],
     ['{"version":2,"failure":"no-branch","text":""}', 'fatal: Remote branch HEAD not found in upstream origin\n[128]'],
-    ['{', "fatal: unable to access 'https://github.com/a/b/': the recording has a damaged answer\n[128]"],
+    ['{', "fatal: unable to access 'https://github.com/a/b/': the recording contains a damaged response\n[128]"],
   ])('reads the stored answer %s', async (answer, shown) => {
     connect(silent, true);
     await start(CLONE);

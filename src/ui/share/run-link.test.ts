@@ -95,7 +95,7 @@ describe('a link', () => {
 
   it('of a later format names the cause', () => {
     const later = seal('{"format":"kubarium/3"}\n?', { label: 'ff' });
-    expect(() => open(`r=${later}`)).toThrow('a later version has saved it');
+    expect(() => open(`r=${later}`)).toThrow('saved by a newer version');
   });
 
   it('is refused if it unpacks to too much', () => {

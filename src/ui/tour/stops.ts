@@ -141,7 +141,7 @@ function scheduler(facts: Records): Slide[] {
   const pod = clearestPlacement(facts);
   return cutawaySlides(facts, pod && { view: 'scheduler', subject: pod.uid }, schedulerStory, ({ stage, text }) => {
     if (stage === 'queue')
-      return 'The scheduler watches for Pods that have no node. It has just placed others of ours, and now takes this one from its queue.';
+      return 'The scheduler watches for Pods that have no node. It has just placed some of our other Pods, and now takes this one from its queue.';
     if (stage === 'filter')
       return 'First it rules out nodes. All workers have room, but the control plane nodes have a taint, a mark that keeps ordinary Pods away.';
     if (stage === 'score') return `Then it scores the rest, and ${pod?.node} wins. ${text}`;
@@ -204,7 +204,7 @@ const powerCut: Scene = {
   command: (facts) => `fault power-off ${clearestPlacement(facts)?.node}`,
   slides(facts) {
     const host = deadWorker(facts);
-    const text = `We cut the power of ${host}. Its Pod dies with it, but a dead machine can’t report that.`;
+    const text = `We cut the power to ${host}. Its Pod dies with it, but a dead machine can’t report that.`;
     return host ? [{ text, lit: { actors: [{ host }], arrows: [], bad: true } }] : [];
   },
 };
@@ -228,9 +228,9 @@ const election: Scene = {
     if (won === undefined || facts.world.now < won.at + SECOND) return [];
     return cutawaySlides(facts, { view: 'etcd', subject: `election ${won.term}` }, etcdStory, ({ votes }) => {
       if (votes === undefined)
-        return `We also cut the power of etcd’s leader. ${won.host} stops hearing from it, and asks the others whether it could take over.`;
+        return `We also cut the power to etcd’s leader. ${won.host} stops hearing from it, and asks the others whether it could take over.`;
       if (votes.length === 1)
-        return `${won.host} starts an election for a new term of office, and votes for itself. One vote of three is not enough.`;
+        return `${won.host} starts an election for a new term, and votes for itself. One vote of three is not enough.`;
       return `A second vote makes a majority, so ${won.host} leads and writes go on. If another member failed, the cluster could no longer be changed.`;
     });
   },
@@ -282,7 +282,7 @@ export const STOPS: readonly Stop[] = [
     once(
       ({ pods }, facts) => pods.filter(({ isEndpoint }) => isEndpoint).length === REPLICAS && hasCalmed(facts),
       'replacement',
-      'Time is up, so the Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm its end.',
+      'Time is up, so the Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm that it has stopped.',
     ),
   ),
   stop('The control plane survives the loss of a machine, too.', election),

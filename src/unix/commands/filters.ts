@@ -35,7 +35,7 @@ const sort: Command = async (task) => {
   const options = parseOptions(task.argv.slice(1), 'bfhnrsuV', 'kt');
   const { flags, operands } = options;
   const byKeys = keyOrder(options);
-  if (byKeys === undefined) return refuse(task, 'this form of a key');
+  if (byKeys === undefined) return refuse(task, 'this key format');
   const lines: string[] = [];
   const code = await readOperands(task, operands, async (text) => {
     for (const line of linesOf(text)) checkItems(lines.push(line));

@@ -44,7 +44,7 @@ const date: Command = async (task) => {
   const format = args.find((arg) => arg.startsWith('+'))?.slice(1);
   const at = args.findIndex((arg) => /^(?:-u?[dsr]|--(?:date|set|reference))/.test(arg));
   const seconds = /^(?:-u?d ?|--date[= ])@(\d{1,10})(?: |$)/.exec(args.slice(at).join(' '))?.[1];
-  if (at >= 0 && seconds === undefined) return refuse(task, 'other dates than now and -d @SECONDS');
+  if (at >= 0 && seconds === undefined) return refuse(task, 'dates other than now and -d @SECONDS');
   const now = seconds === undefined ? task.env.now() : Number(seconds) * 1_000_000;
   if (args.includes('-R')) await task.print(`${formatRfc1123z(now)}\n`);
   else if (args.some((arg) => arg.startsWith('-I'))) await task.print(`${formatTime(now)}\n`);

@@ -51,9 +51,9 @@ const set: Command = {
     { name: 'allowlist-entry', type: 'array', feature: 'KubectlKubercBeta', usage: 'An allowed credential plugin.' },
     { name: 'name', type: 'string', usage: 'Name of the alias.' },
     { name: 'option', type: 'array', usage: 'The value of a flag: flag=value.' },
-    { name: 'prependarg', type: 'array', usage: 'An argument before those of the user.' },
-    { name: 'appendarg', type: 'array', usage: 'An argument after those of the user.' },
-    { name: 'overwrite', type: 'bool', fallback: 'false', usage: 'Replace what there is.' },
+    { name: 'prependarg', type: 'array', usage: 'An argument to insert before yours.' },
+    { name: 'appendarg', type: 'array', usage: 'An argument to append after yours.' },
+    { name: 'overwrite', type: 'bool', fallback: 'false', usage: 'Overwrite an existing entry.' },
     KUBERC,
   ],
   async run(context) {

@@ -87,7 +87,7 @@ function put(into: Json, path: readonly string[], value: Json, options: Obj, rel
       return here ? put(item, rest, value, options, release) : item;
     });
   if (typeof into === 'string' && hasFeature(release, 'KustomizeStructuredReplacements'))
-    throw new CliError(`Kubarium does not simulate replacements inside a string of JSON or YAML: ${path.join('.')}`);
+    throw new CliError(`Kubarium does not simulate replacements inside a JSON or YAML string: ${path.join('.')}`);
   if (!isObject(into)) return into;
   const inner = (into as JsonObject)[first];
   if (inner === undefined && !bool(options, 'create')) return into;

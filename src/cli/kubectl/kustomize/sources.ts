@@ -115,7 +115,7 @@ export class Sources {
     const failed = (why: string): CliError => new CliError(`unable to download '${url}': ${why}`);
     if (answer === undefined)
       throw failed(
-        "Kubarium downloads only files of GitHub's repositories, and only on the laptop of a page that is online",
+        "Kubarium can download files only from GitHub, and only in the page's terminal while you are online",
       );
     if ('failure' in answer) throw failed(answer.text);
     if (answer.status !== 200 && answer.status !== 404) throw failed(`server reported ${answer.statusText}`);

@@ -110,7 +110,7 @@ export async function buildWith(task: Task, { options, operands }: Arguments): P
       "docker: 'docker buildx build' requires 1 argument\n\nUsage:  docker buildx build [OPTIONS] PATH | URL | -",
     );
   if (/^(?:\w+:\/\/|git@|github\.com\/)/.test(folder))
-    return void (await refuse(task, 'a build from an address. Use "git clone" first.'));
+    return void (await refuse(task, 'building from a URL. Use "git clone" first.'));
   const upper = tags.find((tag) => /[A-Z][^/:]*:[^/:]*$/.test(fullName(tag)));
   if (upper !== undefined) return fail(`failed to build: invalid tag "${upper}": repository name must be lowercase`);
   const sources = await sourcesOf(task, folder, file);
@@ -134,7 +134,7 @@ export async function buildWith(task: Task, { options, operands }: Arguments): P
   }
   if (standIn !== undefined)
     await task.printError(
-      `WARNING: This image is a stand-in, because ${standIn}.\nIts containers answer on their ports, but your program does not run.\n`,
+      `WARNING: This image is a stand-in, because ${standIn}.\nIts containers respond on their ports, but your program does not run.\n`,
     );
   if (idFile !== undefined) task.fs.write(task.path(idFile), `sha256:${id}`);
   const made = { id, bytes, createdAt: task.env.now() };

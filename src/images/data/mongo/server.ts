@@ -103,7 +103,7 @@ function refuseOptions({ name, args, collection }: Operation): void {
   const { roles } = documentOf(args[0]);
   const names = Array.isArray(roles) ? roles.map((role) => String(isDocument(role) ? role['role'] : role)) : [];
   if (collection === USERS.collection && names.length > 0 && names.every((role) => /^read(?:AnyDatabase)?$/.test(role)))
-    throw notSimulated('users who may only read');
+    throw notSimulated('read-only users');
 }
 
 /** Runs a command on the data. Returns whether it changed them. */

@@ -113,7 +113,7 @@ export const cli: Command = async (task) => {
     else if (word === '-a' || word === '--pass') session.password = args.shift() ?? '';
     else if (word === '-n') {
       if (args.shift() === '0') continue;
-      await task.printError('Kubarium simulates only the database 0.\n');
+      await task.printError('Kubarium simulates only database 0.\n');
       return 1;
     } else if (word === '--raw') session.raw = true;
     else if (word === '-c') session.follows = true;

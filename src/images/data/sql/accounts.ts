@@ -23,7 +23,7 @@ function readAccount({ cursor, store, session }: Statement): readonly [name: str
 function mayExist(statement: Statement, role: string): boolean {
   const { standard, namesDatabases } = statement.store;
   if (standard && (namesDatabases ? /^(?:public|root|admin)$/i : /^(?:public$|pg_)/i).test(role)) return true;
-  statement.warnings.push(`Kubarium knows no role "${role}"`);
+  statement.warnings.push(`Kubarium cannot find the role "${role}"`);
   return statement.knows('DO', 'block');
 }
 

@@ -127,7 +127,7 @@ function drop(statement: Statement, table: Table): void {
   if (kind !== 'COLUMN') {
     // The name may belong to a constraint that Kubarium has ignored.
     if (!dropConstraint(table, name, kind === 'FOREIGN KEY' ? [kind] : undefined) && !optional)
-      statement.warnings.push(`Kubarium knows no constraint "${name}" of "${table.name}"`);
+      statement.warnings.push(`Kubarium cannot find the constraint "${name}" of "${table.name}"`);
     return;
   }
   if (optional && !has(table, name)) return;

@@ -173,7 +173,7 @@ function dropIndex(statement: Statement): Result {
   const tables = cursor.accepts('ON') ? [statement.tableOf(statement.tableName())] : [...statement.tables.values()];
   for (const name of names)
     if (!tables.some((table) => dropConstraint(table, name, ['INDEX', 'UNIQUE', 'PRIMARY KEY'])) && !optional)
-      statement.warnings.push(`Kubarium knows no index "${name}"`);
+      statement.warnings.push(`Kubarium cannot find the index "${name}"`);
   return { tag: 'DROP INDEX', changed: 0 };
 }
 

@@ -55,7 +55,7 @@ async function run(task: Task, words: readonly string[]): Promise<number> {
     [program, args] = [{ source: options.source, name: '[eval]', prints, isModule }, operands];
   else if (first === '-') {
     if (task.isInteractive) {
-      await task.printError(`${task.name}: Kubarium has no REPL. Give a file, or a program with -e.\n`);
+      await task.printError(`${task.name}: Kubarium has no REPL. Pass a file, or a program with -e.\n`);
       return 1;
     }
     const source = await task.wait(readAll(task.stdin));

@@ -218,6 +218,6 @@ it.each([
   ['class A {}', 'class'],
   ['switch (1) {}', 'switch'],
 ])('refuses to run %s', async (source, word) => {
-  const err = `Kubarium cannot run this program: it understands no "${word}".\n`;
+  const err = `Kubarium cannot run this program: it does not understand "${word}".\n`;
   expect(await run(source)).toEqual({ out: '', err, code: 255 });
 });

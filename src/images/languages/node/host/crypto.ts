@@ -23,7 +23,7 @@ const bytesOf = (text: string): Uint8Array => encode(text, 'base64');
 
 function hashOf(name: string): CHash {
   const found = HASHES.get(name);
-  if (found === undefined) throw new GuestError(`Kubarium's crypto derives no key with ${name}.`);
+  if (found === undefined) throw new GuestError(`Kubarium's crypto cannot derive a key with ${name}.`);
   return found;
 }
 
