@@ -1,4 +1,4 @@
-// Recordings in links. docs/saved-runs.md describes the text inside `#r=`.
+// Recordings in links. docs/design/links.md describes the text inside `#r=`.
 import { parseInput } from '../../cli/terminal/messages.ts';
 import { neededChoices } from '../../recording/choices.ts';
 import { parseRecording, RecordingError } from '../../recording/recording.ts';

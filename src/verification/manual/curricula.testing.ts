@@ -1,7 +1,9 @@
 // Maps the exam curricula of the CNCF to the lessons. docs/curricula.md names their source and their versions.
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { DOMAINS, type Domain, type ExamName } from '../../course/exam/curricula.ts';
 import { lessonName } from '../../course/header.ts';
+import { must } from '../../lib/assert.ts';
 import { code, DOCS, table } from './pages.testing.ts';
 
 /** `lessons`: names with spaces between them. `missing`: the part of the competency that no lesson teaches. */
@@ -10,27 +12,34 @@ type Competency = readonly [subject: string, lessons: string, missing?: string];
 /** By the name of a domain, with its weight in the exam. */
 type Curriculum = Readonly<Record<string, readonly Competency[]>>;
 
-export const CKAD: Curriculum = {
-  'Application design and build (20%)': [
+/** Takes the titles and weights from the practice exam's domains. */
+function curriculumOf(exam: ExamName, competencies: Readonly<Record<Domain['id'], readonly Competency[]>>): Curriculum {
+  return Object.fromEntries(
+    DOMAINS[exam].map(({ id, title, weight }) => [`${title} (${weight}%)`, must(competencies[id])]),
+  );
+}
+
+export const CKAD = curriculumOf('ckad', {
+  'ckad/design': [
     ['Building and changing images', 'own-image'],
     ['Choosing a workload type', 'first-deployment jobs stateful-sets', 'DaemonSets'],
     ['Multi-container Pods', 'init-containers stuck-at-start'],
     ['Persistent and ephemeral volumes', 'init-containers volumes stateful-sets no-database'],
   ],
-  'Application deployment (20%)': [
+  'ckad/deployment': [
     ['Release strategies', 'canary', 'Blue/green'],
     ['Deployments and rolling updates', 'first-deployment it-comes-back bad-image ravelin-outage'],
     ['Installing packages with Helm', 'helm-releases write-a-chart since-the-upgrade'],
     ['Kustomize', 'debug-and-kustomize'],
   ],
-  'Application observability and maintenance (15%)': [
+  'ckad/observability': [
     ['Deprecated APIs', 'upgrade'],
     ['Probes', 'services probes not-ready liveness-rush'],
     ['Monitoring from the command line', 'look-inside too-few-pods'],
     ['Container logs', 'look-inside stuck-at-start'],
     ['Debugging', 'look-inside debug-and-kustomize no-container restarts old-version'],
   ],
-  'Application environment, configuration and security (25%)': [
+  'ckad/configuration': [
     ['Custom resources and operators', 'operator'],
     ['Authentication, authorization and admission', 'permissions pod-security dead-webhook no-report'],
     ['Requests, limits and quotas', 'pending quotas too-few-pods noisy-neighbour cpu-limit'],
@@ -40,27 +49,27 @@ export const CKAD: Curriculum = {
     ['ServiceAccounts', 'permissions no-report'],
     ['Security contexts and capabilities', 'pod-security'],
   ],
-  'Services and networking (20%)': [
+  'ckad/networking': [
     ['NetworkPolicies', 'dns-and-policies no-connection'],
     ['Creating and troubleshooting Services', 'first-service two-tiers services no-answer refused'],
     ['Ingress rules', 'ingress not-found'],
   ],
-};
+});
 
-export const CKA: Curriculum = {
-  'Storage (10%)': [
+export const CKA = curriculumOf('cka', {
+  'cka/storage': [
     ['StorageClasses and dynamic provisioning', 'volumes no-database'],
     ['Volume types, access modes and reclaim policies', 'init-containers volumes'],
     ['PersistentVolumes and their claims', 'volumes stateful-sets no-database'],
   ],
-  'Workloads and scheduling (15%)': [
+  'cka/workloads': [
     ['Deployments, rolling updates and rollbacks', 'first-deployment bad-image ravelin-outage'],
     ['ConfigMaps and Secrets', 'configuration no-container'],
     ['Workload autoscaling', 'autoscaling'],
     ['Self-healing applications', 'it-comes-back services probes five-minutes liveness-rush'],
     ['Pod admission and scheduling', 'scheduling pending spreading quotas idle-worker grafana-outage'],
   ],
-  'Services and networking (20%)': [
+  'cka/networking': [
     ['Connections between Pods', 'two-tiers dns-and-policies load-balancers'],
     ['NetworkPolicies', 'dns-and-policies no-connection'],
     ['Service types and endpoints', 'first-service services packet-rules load-balancers'],
@@ -68,14 +77,14 @@ export const CKA: Curriculum = {
     ['Ingresses and their controllers', 'ingress not-found'],
     ['CoreDNS', 'dns-and-policies no-calls zalando-outage render-outage'],
   ],
-  'Troubleshooting (30%)': [
+  'cka/troubleshooting': [
     ['Clusters and nodes', 'silent-machine explain-outage node-not-ready thrown-out does-not-return will-not-join'],
     ['Cluster components', 'slow-disk dead-webhook always-pending render-outage openai-outage'],
     ['Monitoring resource usage', 'autoscaling too-few-pods noisy-neighbour cpu-limit', 'Node-level usage'],
     ['Container output', 'look-inside stuck-at-start'],
     ['Services and the network', 'packet-rules no-answer no-connection refused no-calls now-and-then no-pod-network'],
   ],
-  'Cluster architecture, installation and configuration (25%)': [
+  'cka/architecture': [
     ['RBAC', 'permissions no-report'],
     ['Preparing machines for a cluster', 'kubeadm', 'Installing a container runtime'],
     ['Clusters with kubeadm', 'build-a-cluster kubeadm will-not-join'],
@@ -85,7 +94,7 @@ export const CKA: Curriculum = {
     ['Extension interfaces: CNI, CSI and CRI', 'cri-cni-csi no-pod-network'],
     ['Custom resources and operators', 'operator'],
   ],
-};
+});
 
 export const KCNA: Curriculum = {
   'Kubernetes fundamentals (44%)': [

@@ -6,7 +6,6 @@ import { LATEST_VERSION, MINOR_VERSIONS } from '../../api/releases.ts';
 import { SETTINGS as AUTOSCALER } from '../../addons/cluster-autoscaler/options.ts';
 import { SETTINGS as COREDNS } from '../../addons/coredns/settings.ts';
 import { SETTINGS as METRICS_SERVER } from '../../addons/metrics-server/metrics-server.ts';
-import { KINDS } from '../../api/kinds/index.ts';
 import { MOST_DISKS } from '../../api/protocols/cloud.ts';
 import {
   MAX_RATE,
@@ -53,9 +52,6 @@ import { acceptedBy, faults, offeredFaults } from '../../sim/faults/index.ts';
 import { FILE_LIMITS } from '../../ui/files/user-files.ts';
 import { MAX_COLUMNS } from '../../ui/apps/columns.ts';
 import { EXAMPLES } from '../../ui/examples/examples.ts';
-import { BRANCH_COMMANDS } from '../../ui/branches/branch-commands.ts';
-import { shownKey } from '../../ui/commands/registry.ts';
-import { PAGE_COMMANDS } from '../../ui/frame/page-commands.ts';
 import { anchorOf } from '../../lib/markdown.ts';
 import { PAGES, SECTIONS } from '../../ui/help/pages.ts';
 import * as clone from '../../ui/session/clone.ts';
@@ -75,6 +71,8 @@ import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
 import { CKA, CKAD, curriculumList, KCNA } from './curricula.testing.ts';
 import { lessonList } from './lesson-list.testing.ts';
 import { ALL_FILES, code, codeBlock, DOCS, matches, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
+
+const MAX_WORDS = 34_000;
 
 const count = (number: number): string => number.toLocaleString('en-US');
 const mebibytes = (bytes: number): string => `${bytes / MEBIBYTE} MiB`;
@@ -148,6 +146,8 @@ function parameters(): string {
     ['`build`', 'empty: opens [the builder](builder.md); combines with `version`', ''],
     ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
+    ['`exam`', '`ckad` or `cka`: a practice exam, whose tasks depend on `seed`', ''],
+    ['`attempt`', 'an assigned exam saved in this browser', ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
   ]);
@@ -167,17 +167,8 @@ function settingsOf({ component, flags, fields }: Settings): string {
 const standIns = CATALOGUE.filter(({ program }) => program === STAND_IN);
 const simulated = CATALOGUE.filter(({ program }) => program !== STAND_IN);
 
-function imagesByRegistry(): string {
-  const repositories = simulated.map(({ repository }) => repository);
-  const registries = new Set(repositories.map((repository) => repository.split('/')[0] ?? ''));
-  return [...registries]
-    .map((registry) => {
-      const own = repositories.filter((repository) => repository.startsWith(`${registry}/`));
-      const paths = own.map((repository) => repository.slice(registry.length + 1).replace(/^library\//, ''));
-      return `### ${registry}\n\n${names(paths.sort())}`;
-    })
-    .join('\n\n');
-}
+const officialImages = (): string =>
+  names(simulated.flatMap(({ repository }) => matches(repository, /^docker\.io\/library\/(.*)/g)).sort());
 
 /** The README quotes the pages that give the methods. */
 function figures(): string {
@@ -198,14 +189,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
   cka: () => curriculumList(CKA),
   ckad: () => curriculumList(CKAD),
   commands: () => names(Object.keys(laptopCommands(IDLE_SESSION)).sort()),
-  examples: () =>
-    EXAMPLES.map(({ title, name, shows, files, steps }, index) =>
-      [
-        `### ${index + 1}. ${title}`,
-        shows,
-        `- URL: \`#example=${name}\`\n- Manifests: ${names(files)}\n- Steps: ${steps.map(({ label }) => label).join(' → ')}`,
-      ].join('\n\n'),
-    ).join('\n\n'),
+  examples: () => EXAMPLES.map(({ name, title }) => `- ${code(name)}: ${title}`).join('\n'),
   'fault-usage': () => codeBlock('text', faults.map(({ usage }) => usage).join('\n')),
   faults: () =>
     table([
@@ -219,17 +203,8 @@ const LISTS: Readonly<Record<string, () => string>> = {
   figures,
   'image-counts': () =>
     `The registry has ${count(simulated.length)} repositories with a shell, a model or a component, and ${count(standIns.length)} with a stand-in.`,
-  'image-yaml': () => codeBlock('yaml', samplesFor(LATEST_VERSION)['image.yaml'] ?? ''),
-  images: imagesByRegistry,
+  images: officialImages,
   kcna: () => curriculumList(KCNA),
-  kinds: () => names([...new Set(KINDS.map(({ kind }) => kind))].sort()),
-  keys: () =>
-    table([
-      ['Key', 'Command'],
-      ...[...BRANCH_COMMANDS, ...PAGE_COMMANDS].flatMap(({ key, name, letter }) =>
-        key === undefined || letter === 'arms' ? [] : [[key === '`' ? '`` ` ``' : code(shownKey(key)), name]],
-      ),
-    ]),
   lessons: lessonList,
   limits: () => table([['Subject', 'Limit'], ...LIMITS]),
   parameters,
@@ -256,6 +231,11 @@ describe('the manual', () => {
     const wanted = withLists(readPage(file));
     if (process.env['UPDATE'] !== undefined) writeFileSync(join(DOCS, file), wanted);
     expect(readPage(file)).toBe(wanted);
+  });
+
+  it(`has at most ${count(MAX_WORDS)} words`, () => {
+    const words = PAGE_FILES.flatMap((file) => readPage(file).split(/\s+/)).filter((word) => /[a-z\d]/i.test(word));
+    expect(words.length).toBeLessThanOrEqual(MAX_WORDS);
   });
 
   it('has every page in Help and in the README', () => {
