@@ -146,7 +146,7 @@ function parameters(): string {
     ['`build`', 'empty: opens [the builder](builder.md); combines with `version`', ''],
     ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
-    ['`exam`', '`ckad` or `cka`: a practice exam, whose tasks depend on `seed`', ''],
+    ['`exam`', '`ckad` or `cka`: a [practice exam](exam.md), whose tasks depend on `seed`', ''],
     ['`attempt`', 'an assigned exam saved in this browser', ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
