@@ -1,9 +1,10 @@
 // A teacher sets homework, three students do it, and the page and the command grade it. With PICTURES=folder, the test saves screenshots.
 import { execFile } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { lessonHash } from '../src/course/homework/hand-in.ts';
 import { BARE } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
@@ -18,6 +19,9 @@ Who stores objects?
 - [x] etcd
 \`\`\`
 `;
+
+const FIXTURES = 'src/course/homework/fixtures';
+const STUDENT_IDS = { 'Élève A': '703', 'Student B': '704', '=Student C': '999' };
 
 async function look(page, name) {
   if (process.env['PICTURES']) await page.screenshot({ path: `${process.env['PICTURES']}/${name}.png` });
@@ -39,6 +43,7 @@ async function visit(context, link, name) {
   const page = await context.newPage();
   await page.goto(`${link}&placement=in-thread`);
   await page.getByLabel('Your name').fill(name);
+  await page.getByLabel('Your student ID').fill(STUDENT_IDS[name]);
   await press(page, 'Start the homework');
   return new LessonPage(page);
 }
@@ -67,12 +72,22 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await press(page, 'Make an assignment');
   await page.getByLabel('Title').fill('Week 1');
   await page.getByLabel(SHOP).check();
+  await page.getByRole('spinbutton', { name: 'Points' }).fill('30');
+  await page.getByLabel('Show me costs').fill('50');
+  await page.getByLabel('Students enter').selectOption('Name and student ID');
   await page.getByLabel('Add a lesson file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(OWN) });
   await expect(page.getByLabel('A note')).toBeChecked();
   const assignment = await save(page, 'Save as a file');
   await press(page, 'Copy a link');
   const link = await page.getByLabel('link to this assignment').inputValue();
   await look(page, 'assignment');
+  await page.getByRole('combobox', { name: 'Kind' }).selectOption('CKA practice exam');
+  await page.getByLabel('Title').fill('Quiz');
+  await page.getByLabel('Number of tasks').fill('1');
+  await page.getByLabel('Time limit').fill('20');
+  const quiz = JSON.parse(readFileSync(await save(page, 'Save as a file'), 'utf8'));
+  expect(quiz).toMatchObject({ exam: { name: 'cka', minutes: 20 }, items: [{}], scoring: { points: [10] } });
+  await look(page, 'exam');
   await page.goto('about:blank');
 
   // The first student stops halfway, and goes on in another tab.
@@ -118,22 +133,43 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await page.goto(`./${BARE}`);
   await press(page, 'Course');
   await press(page, 'Grade homework');
-  await page.getByLabel('Add submissions').setInputFiles(files);
+  await page.getByLabel('Add files').setInputFiles(files);
   await expect(page.getByRole('dialog')).toContainText('Grading is complete.');
   const row = (name) => page.getByRole('row').filter({ hasText: name }).getByRole('cell');
-  await expect(row('Élève A')).toHaveText([/^solved alone/, /^solved alone/, '0 of 1', '']);
-  await expect(row('Student B')).toHaveText([/^shown/, /^not solved not started/, '', '']);
-  await expect(row('=Student C')).toHaveText([/^not solved 0 of 1 step/, /^not solved/, '', '']);
+  await expect(row('Élève A')).toHaveText(['40 of 40', /^solved alone/, /^solved alone/, '0 of 1', '']);
+  await expect(row('Student B')).toHaveText(['15 of 40', /^shown/, /^not solved not started/, '', '']);
+  await expect(row('=Student C')).toHaveText(['0 of 40', /^not solved 0 of 1 step/, /^not solved/, '', '']);
   await expect(page.getByRole('list', { name: 'Most missed questions' })).toContainText('Who stores objects?');
+  const gradebook = test.info().outputPath('roster.csv');
+  const roster = readFileSync(`${FIXTURES}/canvas.csv`, 'utf8');
+  writeFileSync(gradebook, roster);
+  await page.getByLabel('Add files').setInputFiles(gradebook);
+  await page.getByRole('combobox', { name: 'Column' }).selectOption('Lab (8)');
+  await expect(page.getByRole('list', { name: 'Unmatched submissions' })).toContainText('=Student C');
+  const filledPath = await save(page, 'Download for Canvas');
+  const filled = roster.replace(/e@.* 1,/, '$&20').replace(/b@.* 1,/, '$&7.5');
+  expect(readFileSync(filledPath, 'utf8')).toBe(filled);
+  rmSync(filledPath);
   await look(page, 'grades');
   const table = readFileSync(await save(page, 'Download CSV'), 'utf8');
   expect(table).toContain(`"'=Student C","not solved (0 of 1 step)"`);
-  await row('Élève A').first().getByRole('button').click();
+  await row('Élève A').nth(1).getByRole('button').click();
   await expect(page.locator('.xterm-rows:visible')).toContainText('app=wrong');
+
+  const exam = JSON.parse(readFileSync(`${FIXTURES}/hand-in-exam.json`, 'utf8'));
+  exam.works[0].recording.build = file.build;
+  exam.works[0].lessonHash = lessonHash(readFileSync('src/exam-tasks/read-only-account.md', 'utf8'));
+  await press(page, 'Back to the grades');
+  await page
+    .getByLabel('Add files')
+    .setInputFiles({ name: 'e.json', mimeType: '', buffer: Buffer.from(JSON.stringify(exam)) });
+  await expect(row('Student Ä')).toHaveText(['3.75 of 7.5', /^partly solved 50%.*no other permissions/, '']);
   await page.goto('about:blank');
 
   const csv = test.info().outputPath('command.csv');
-  await promisify(execFile)(process.execPath, ['scripts/kubarium.mjs', 'grade', ...files, '--csv', csv]);
+  const flags = ['--csv', csv, '--gradebook', gradebook, '--column', 'Lab'];
+  await promisify(execFile)(process.execPath, ['scripts/kubarium.mjs', 'grade', ...files, ...flags]);
+  expect(readFileSync(filledPath, 'utf8')).toBe(filled);
   const withoutFiles = (text) => text.replace(/,"[^"]*\.json"/g, '');
   expect(withoutFiles(readFileSync(csv, 'utf8'))).toBe(withoutFiles(table));
 });

@@ -138,6 +138,14 @@ async function expectDrill(project: string): Promise<void> {
   );
 }
 
+async function expectExamScore(project) {
+  cpSync('src/course/homework/fixtures', project, { recursive: true });
+  const words = ['grade', 'hand-in-exam.json', '--gradebook', 'canvas.csv', '--json'];
+  const { assignments, gradebook } = JSON.parse(await run(project, commandIn(project), ...words));
+  expect(assignments[0].students[0].results[0].score).toMatchObject({ points: 2, maxPoints: 4 });
+  expect(gradebook).toMatchObject({ column: 'Midterm (9)', unmatched: [] });
+}
+
 test('the tarball gives the command and the library, which write nothing into the package', async ({ page }) => {
   test.slow();
   const [{ filename, version }] = JSON.parse(
@@ -152,6 +160,7 @@ test('the tarball gives the command and the library, which write nothing into th
   await expectServeAndReplay(project);
   await expectExample(project);
   await expectDrill(project);
+  await expectExamScore(project);
   expect(packageFiles(project)).toEqual(files);
 });
 

@@ -24,6 +24,9 @@ import { parseRecording, RecordingError } from './recording/recording.ts';
 import { parseYaml as parseYamlBody } from './control-plane/kube-apiserver/yaml.ts';
 import { parseClaim } from './observe/queries/expression.ts';
 import { QueryError as ClaimError } from './observe/queries/value.ts';
+import { HomeworkError } from './course/homework/fields.ts';
+import { readRoster } from './course/homework/lms/roster.ts';
+import { readSheet } from './course/homework/lms/sheet.ts';
 import { parseLesson } from './course/parse.ts';
 import { DurationError, parseDuration } from './lib/duration.ts';
 import { Glob } from './lib/glob.ts';
@@ -168,6 +171,12 @@ const LANGUAGES: readonly Language[] = [
     (text) => regexpOf(text)?.replace('aab ab', () => ''),
     [],
     'a·b·.·(·)·(?:·(?=·(?<!·(?i)·[·]·^·$·|·*·+·?·{2}·{·\\·\\1·\\b·\\p·-',
+  ],
+  [
+    'gradebook',
+    (text) => readRoster(readSheet(Buffer.from(text), [])),
+    [HomeworkError],
+    'Student,ID,·a (1)·\nPoints Possible·\nP1,·sep=·,·;·"·\n·\r·1·ä',
   ],
   ['glob', (text) => new Glob(text, 'paths').test('aab/ab'), [], 'a·b·*·**/·?·[·]·!·-·\\·/'],
   ['YAML of kubectl', parseYaml, [YamlError], YAML],

@@ -83,8 +83,15 @@ const COMMANDS: readonly Command[] = [
   },
   {
     name: 'grade',
-    usage: 'FILE|DIR… [--csv FILE] [--json]',
-    summary: 'Replays submissions from files, folders or ZIP archives and prints one row of results per student.',
+    usage: 'FILE|DIR… [--csv FILE] [--json] [--gradebook FILE [--column NAME] [--overwrite]]',
+    summary: 'Replays submissions from files, folders or ZIPs, and can fill in a copy of a Moodle or Canvas gradebook.',
+    flags: [
+      ['--csv FILE', 'Saves the results as CSV.'],
+      ['--json', 'Prints the results as JSON.'],
+      ['--gradebook FILE', 'Fills in the points, and writes NAME-graded.csv next to NAME.csv.'],
+      ['--column NAME', "The Canvas assignment's title or ID. Defaults to your assignment's title."],
+      ['--overwrite', 'Replaces grades that the gradebook already has.'],
+    ],
     async run(words) {
       const { threadGraders } = await import('./commands/grade-thread.ts');
       process.exitCode = await (await import('./commands/grade.ts')).gradeFiles(words, threadGraders());

@@ -3,27 +3,41 @@ import { join } from 'node:path';
 import { lessonName } from '../../course/header.ts';
 import { csvOf } from '../../course/homework/csv.ts';
 import { RESULTS } from '../../course/homework/grade.ts';
-import { Gradebook, type Graders } from '../../course/homework/gradebook.ts';
+import { Gradebook, type Course, type Graders } from '../../course/homework/gradebook.ts';
 import type { Report, Row, Table } from '../../course/homework/report.ts';
+import { pointsText, roundPoints } from '../../course/homework/scoring.ts';
 import { isClutter, type Source } from '../../course/homework/unpack.ts';
-import { parseWords } from '../../lib/node-arguments.ts';
+import { parseWords, UsageError } from '../../lib/node-arguments.ts';
 import { columnsOf, listOf, showProgress } from '../output.ts';
 
-const SYNTAX = { flags: ['csv'], switches: ['json'], operands: ['FILE'], takesMore: true };
+const SYNTAX = {
+  flags: ['csv', 'gradebook', 'column'],
+  switches: ['json', 'overwrite'],
+  operands: ['FILE'],
+  takesMore: true,
+};
 const CANCELLED = 130;
-const TEXTS = import.meta.glob<string>('../../lessons/*.md', { query: '?raw', import: 'default' });
+const LESSONS = import.meta.glob<string>('../../lessons/*.md', { query: '?raw', import: 'default' });
+const EXAM_TASKS = import.meta.glob<string>('../../exam-tasks/*.md', { query: '?raw', import: 'default' });
 
-const lessonText = async (name: string): Promise<string | undefined> =>
-  Object.entries(TEXTS).find(([path]) => lessonName(path) === name)?.[1]();
+const bundledText: Course = async (name, isExam) =>
+  Object.entries(isExam ? EXAM_TASKS : LESSONS).find(([path]) => lessonName(path) === name)?.[1]();
 
 /** Prints the report, and returns the exit code. */
 export async function gradeFiles(words: readonly string[], graders: Graders): Promise<number> {
   const { flags, operands } = parseWords(words, SYNTAX);
-  const book = new Gradebook(lessonText);
-  for (const source of operands.flatMap(sourcesOf)) await book.add(source);
+  const path = flags.get('gradebook');
+  for (const flag of ['column', 'overwrite'])
+    if (flags.has(flag) && path === undefined) throw new UsageError(`--${flag} needs --gradebook`);
+  const lms = path === undefined ? undefined : (await import('./grade-gradebook.ts')).openGradebook(path, flags);
+  const book = new Gradebook(bundledText);
+  for (const source of operands.flatMap(sourcesOf)) if (!lms?.owns(source.name)) await book.add(source);
+  if (book.report().total > 0) lms?.check(book.report());
   const isWhole = await gradeWithProgress(book, graders);
   const report = book.report();
-  console.log(flags.has('json') ? JSON.stringify(jsonOf(report), null, 2) : textOf(report));
+  const filled = isWhole && report.total > 0 ? lms?.write(report) : undefined;
+  if (flags.has('json')) console.log(JSON.stringify({ ...jsonOf(report), gradebook: filled?.json }, null, 2));
+  else console.log([textOf(report), filled?.text].filter(Boolean).join('\n\n'));
   if (!isWhole) {
     console.error(`Cancelled after ${report.graded} of ${report.total} tasks.`);
     return CANCELLED;
@@ -67,11 +81,32 @@ async function gradeWithProgress(book: Gradebook, graders: Graders): Promise<boo
 }
 
 function jsonOf({ tables, problems }: Report): object {
-  const studentOf = ({ file, handIn: { name, date }, grades, right, answered, notes }: Row): object => {
-    const results = grades.map(({ kind, detail }) => ({ result: RESULTS[kind], detail }));
-    return { name, date, file, results, right, answered, notes };
+  const studentOf = ({
+    file,
+    handIn: { name, studentId, date },
+    grades,
+    points,
+    right,
+    answered,
+    notes,
+  }: Row): object => {
+    const results = grades.map(({ kind, detail, score }) => ({ result: RESULTS[kind], detail, score }));
+    return {
+      name,
+      studentId,
+      date,
+      file,
+      results,
+      points: points === undefined ? null : roundPoints(points),
+      right,
+      answered,
+      notes,
+    };
   };
-  return { assignments: tables.map(({ rows, ...rest }) => ({ ...rest, students: rows.map(studentOf) })), problems };
+  const assignments = tables.map(({ id, title, warning, lessons, questions, maxPoints = null, rows }) => {
+    return { id, title, warning, lessons, questions, maxPoints, students: rows.map(studentOf) };
+  });
+  return { assignments, problems };
 }
 
 function textOf({ tables, problems }: Report): string {
@@ -79,26 +114,29 @@ function textOf({ tables, problems }: Report): string {
   return [...tables.flatMap(paragraphsOf), listOf('Not graded', unread)].filter(Boolean).join('\n\n');
 }
 
-function paragraphsOf({ id, title, warning, lessons, rows, questions }: Table): string[] {
-  const cells = rows.map(({ handIn, grades, right, answered }) => [
-    handIn.name,
+function paragraphsOf(table: Table): string[] {
+  const { id, title, warning, lessons, rows, questions, isExam, showsPoints, maxPoints } = table;
+  const item = (index: number): string => `${isExam ? 'Task' : 'Lesson'} ${index + 1}`;
+  const nameOf = ({ name, studentId }: Row['handIn']): string => (studentId ? `${name} (${studentId})` : name);
+  const cells = rows.map(({ handIn, grades, points, right, answered }) => [
+    nameOf(handIn),
     ...grades.map(
       ({ kind, detail }) => RESULTS[kind] + (detail === '' || kind === 'uncheckable' ? '' : ` (${detail})`),
     ),
-    `${right} of ${answered}`,
+    ...(showsPoints ? [pointsText(points, maxPoints)] : []),
+    ...(isExam ? [] : [`${right} of ${answered}`]),
     handIn.date.slice(0, 10),
   ]);
   const notes = rows.flatMap(({ handIn, grades, notes }) => {
-    const reasons = grades.flatMap(({ kind, detail }, i) =>
-      kind === 'uncheckable' ? `Lesson ${i + 1}: ${detail}` : [],
-    );
-    return [...reasons, ...notes].map((note) => `${handIn.name}: ${note}`);
+    const reasons = grades.flatMap(({ kind, detail }, i) => (kind === 'uncheckable' ? `${item(i)}: ${detail}` : []));
+    return [...reasons, ...notes].map((note) => `${nameOf(handIn)}: ${note}`);
   });
   const wrong = questions.map((one) => `${one.wrong} of ${one.answered} wrong in "${one.lesson}": ${one.question}`);
-  const head = [`${title} (${id})`, ...lessons.map((lesson, i) => `  Lesson ${i + 1}: ${lesson}`)];
+  const totals = [...(showsPoints ? ['POINTS'] : []), ...(isExam ? [] : ['CORRECT ANSWERS'])];
+  const head = [`${title} (${id})`, ...lessons.map((lesson, i) => `  ${item(i)}: ${lesson}`)];
   return [
     [...head, ...(warning === '' ? [] : [`WARNING: ${warning}`])].join('\n'),
-    columnsOf([['STUDENT', ...lessons.map((_, i) => `LESSON ${i + 1}`), 'RIGHT GUESSES', 'DATE'], ...cells]),
+    columnsOf([['STUDENT', ...lessons.map((_, i) => item(i).toUpperCase()), ...totals, 'DATE'], ...cells]),
     listOf('Notes', notes),
     listOf('Most missed questions', wrong),
   ];

@@ -11,7 +11,7 @@ export function parseJson(text: string, what: string, maxLength: number): unknow
   try {
     return JSON.parse(text.replace(/^\ufeff/, ''));
   } catch {
-    throw new HomeworkError(`The ${what} is ${text.trim() === '' ? 'empty' : 'not JSON, or it is cut off'}.`);
+    throw new HomeworkError(`The ${what} is ${text.trim() === '' ? 'empty' : 'truncated or not valid JSON'}.`);
   }
 }
 
@@ -19,8 +19,8 @@ export function fieldsOf(value: unknown, what: string, format: string, ...laterF
   if (isObject(value) && [format, ...laterFormats].some((known) => known === value['format'])) return value;
   const given = isObject(value) ? value['format'] : undefined;
   if (typeof given === 'string' && given.replace(/\d{1,6}$/, '1') === format)
-    throw new HomeworkError(`The ${what} has the format "${given}". Update Kubarium to open it.`);
-  throw new HomeworkError(`The ${what} does not have the format "${format}".`);
+    throw new HomeworkError(`The ${what} uses the newer format "${given}". Update Kubarium to open it.`);
+  throw new HomeworkError(`The ${what} is not in the format "${format}".`);
 }
 
 /** Control characters, and the marks that reverse the direction of the text after them. */
@@ -33,6 +33,6 @@ export const plainLine = (text: string): string => text.replace(INVISIBLE, ' ').
 export function lineOf(value: unknown, what: string, maxLength: number): string {
   const line = typeof value === 'string' ? plainLine(value) : '';
   if (line === '') throw new HomeworkError(`${what} is missing.`);
-  if (line.length > maxLength) throw new HomeworkError(`${what} has more than ${maxLength} characters.`);
+  if (line.length > maxLength) throw new HomeworkError(`${what} is longer than ${maxLength} characters.`);
   return line;
 }

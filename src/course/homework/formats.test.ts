@@ -45,7 +45,7 @@ describe('an assignment', () => {
     [{ scoring: { hint: 1 } }, 'but not "hint"'],
     [{ items: [{ name: 'tour', version: '1.99' }] }, 'The "version" of lesson 1 must be "1.35" or'],
     [{ items: [{ text: 'a', version: '1.36' }] }, 'set its version in "machines"'],
-    [{ format: 'kubarium/2' }, 'does not have the format'],
+    [{ format: 'kubarium/2' }, 'is not in the format'],
     [{ title: '\n' }, "The assignment's title is missing."],
     [{ items: [] }, 'has no lessons'],
     [{ items: new Array(21).fill({ name: 'tour' }) }, 'more than 20 lessons'],
@@ -66,11 +66,11 @@ describe('a hand-in', () => {
 
   const work = (change: object): object => ({ works: [{ ...handIn.works[0], ...change }, null] });
   it.each([
-    [{ name: 'x'.repeat(81) }, 'more than 80 characters'],
+    [{ name: 'x'.repeat(81) }, 'longer than 80 characters'],
     [{ name: '\u001b\u202e' }, "The student's name is missing."],
-    [{ date: '=1+1' }, 'has no date'],
-    [{ works: [null] }, 'one work for each lesson'],
-    [work({ hints: { 0: -1 } }), 'The work on lesson 1 is damaged: "hints"'],
+    [{ date: '=1+1' }, 'needs a date'],
+    [{ works: [null] }, 'one entry for each item'],
+    [work({ hints: { 0: -1 } }), 'The saved run for item 1 is damaged: "hints"'],
     [work({ guesses: [['a', {}]] }), '"guesses"'],
     [work({ shown: true }), '"shown"'],
     [work({ recording: { format: 'kubarium/2' } }), '"inputs" is missing'],

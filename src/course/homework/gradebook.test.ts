@@ -41,10 +41,10 @@ describe('the gradebook', () => {
     expect(namesOf(book)).toEqual([['A']]);
     expect(problemsOf(book)).toEqual([
       'all.zip/bomb.json: The file is larger than 20 MB.',
-      'all.zip/again.json: The file repeats all.zip/one/a.json.',
-      'all.zip/inner.zip: The file is a ZIP inside a ZIP. Unpack it first.',
-      'all.zip/empty.json: The hand-in is empty.',
-      'cut.zip: This ZIP was not read: its list of files is missing or damaged, so the download may be incomplete.',
+      'all.zip/again.json: The file is a duplicate of all.zip/one/a.json.',
+      'all.zip/inner.zip: Nested ZIPs are not supported. Extract this one first.',
+      'all.zip/empty.json: The submission is empty.',
+      'cut.zip: This ZIP could not be read: its file index is missing or damaged, so the download may be incomplete.',
     ]);
   });
 
@@ -73,16 +73,16 @@ describe('the gradebook', () => {
   it('marks a copy under another name, and a second hand-in of a name', async () => {
     const book = await bookOf({ a: fileOf({ name: 'A' }), b: fileOf({ name: 'B' }), c: fileOf({ name: 'b' }) });
     expect(book.report().tables[0]?.rows.map(({ notes }) => notes.join(' '))).toEqual([
-      'The run of "The missing ConfigMap" equals that of B, b.',
-      'The run of "The missing ConfigMap" equals that of A. The same name is in c.',
-      'The run of "The missing ConfigMap" equals that of A. The same name is in b.',
+      'The run of "The missing ConfigMap" is identical to the one from B, b.',
+      'The run of "The missing ConfigMap" is identical to the one from A. The same name also appears in c.',
+      'The run of "The missing ConfigMap" is identical to the one from A. The same name also appears in b.',
     ]);
   });
 
   it('tells the original of a run from its copy', async () => {
     const book = await bookOf({ a: fileOf({ name: 'A' }), original: fileOf({}) });
     expect(book.report().tables[0]?.rows.map(({ notes }) => notes.join())).toEqual([
-      expect.stringContaining('equals that of Élève 342'),
+      expect.stringContaining('is identical to the one from Élève 342'),
       expect.stringContaining('A submitted a copy'),
     ]);
   });

@@ -5,6 +5,7 @@ import { assignmentId, hashOf, parseAssignment, seedOf, type Assignment, type It
 import { HomeworkError, plainLine } from './fields.ts';
 import { plainGrade, uncheckable, type Grade, type Task } from './grade.ts';
 import { parseHandIn, type Work } from './hand-in.ts';
+import { uploaderOf } from './lms/download-name.ts';
 import { reportOf, type Entry, type Group, type Problem, type Report } from './report.ts';
 import { messageOf, unpack, type Source } from './unpack.ts';
 
@@ -12,9 +13,11 @@ export const MAX_HAND_INS = 1_000;
 /** Characters of all hand-ins together. */
 export const MAX_TOTAL = 400_000_000;
 const MAX_MESSAGE = 300;
+const MISPLACED_CSV =
+  "A CSV file isn't a submission. To fill in a gradebook, drop it on the page by itself or use --gradebook.";
 
-/** The text of a lesson of the course. Undefined: there is none with this name. */
-export type Course = (name: string) => Promise<string | undefined>;
+/** The text of a bundled lesson or exam task, if there is one with this name. */
+export type Course = (name: string, isExam: boolean) => Promise<string | undefined>;
 
 /** Replays in workers. */
 export interface Graders {
@@ -33,7 +36,7 @@ export class Gradebook {
   readonly #course: Course;
   readonly #groups = new Map<string, Group>();
   readonly #problems: Problem[] = [];
-  /** The file of each hand-in, by the hash of its text. */
+  /** The file of each hand-in, by its uploader and the hash of its text. */
   readonly #files = new Map<string, string>();
   readonly #waiting: Job[] = [];
   #size = 0;
@@ -48,7 +51,8 @@ export class Gradebook {
       const file = short(one.file);
       try {
         if ('problem' in one) throw new HomeworkError(one.problem);
-        if (isAssignment(one.text)) (await this.#groupOf(parseAssignment(one.text))).isReference = true;
+        if (isAssignment(one.text)) await this.#addAssignment(file, one.text);
+        else if (/\.csv$/i.test(file) && !isHandIn(one.text)) throw new HomeworkError(MISPLACED_CSV);
         else await this.#addHandIn(file, one.text);
       } catch (error) {
         this.#problems.push({ file, message: short(messageOf(error)) });
@@ -75,12 +79,21 @@ export class Gradebook {
     return reportOf([...this.#groups.values()], [...this.#problems]);
   }
 
+  async #addAssignment(file: string, text: string): Promise<void> {
+    if (uploaderOf(file) !== undefined)
+      throw new HomeworkError("The file is named like a student's upload, but is an assignment, not a submission.");
+    const assignment = parseAssignment(text);
+    (await this.#groupOf(assignment)).references.set(file, assignment);
+  }
+
   async #addHandIn(file: string, text: string): Promise<void> {
-    const hash = hashOf(text);
+    // Otherwise a student who uploads someone else's file could displace the original.
+    const uploaderId = uploaderOf(file)?.id;
+    const hash = `${uploaderId} ${hashOf(text)}`;
     const first = this.#files.get(hash);
-    if (first !== undefined) throw new HomeworkError(`The file repeats ${first}.`);
+    if (first !== undefined) throw new HomeworkError(`The file is a duplicate of ${first}.`);
     if (this.#files.size >= MAX_HAND_INS || this.#size + text.length > MAX_TOTAL)
-      throw new HomeworkError(`One table holds at most ${MAX_HAND_INS} hand-ins and ${MAX_TOTAL / 1e6} MB.`);
+      throw new HomeworkError(`You can grade up to ${MAX_HAND_INS} submissions or ${MAX_TOTAL / 1e6} MB at a time.`);
     const handIn = parseHandIn(text);
     const group = await this.#groupOf(handIn.assignment);
     this.#files.set(hash, file);
@@ -93,7 +106,7 @@ export class Gradebook {
         work?.recording.seed === seedOf(handIn.assignment, i, handIn.name, { seed, recording: undefined })
       );
     });
-    const entry: Entry = { file, handIn, grades: [], origins, hasOwnSeed };
+    const entry: Entry = { file, uploaderId, handIn, grades: [], origins, hasOwnSeed };
     for (const index of handIn.works.keys()) entry.grades.push(this.#firstGrade(group, entry, index));
     group.entries.push(entry);
   }
@@ -102,21 +115,22 @@ export class Gradebook {
     const { name: student, works } = entry.handIn;
     const [work, text] = [works[index] ?? undefined, lessons[index]?.text];
     if (work === undefined) return plainGrade('unsolved', 'not started');
-    if (text === undefined) return uncheckable('This version of Kubarium does not have the lesson.');
+    if (text === undefined) return uncheckable('This version of Kubarium does not include this item.');
     this.#waiting.push({ entry, task: { assignment, index, student, text, work } });
     return plainGrade('waiting');
   }
 
   async #groupOf(assignment: Assignment): Promise<Group> {
     const id = assignmentId(assignment);
-    const lessons = this.#groups.get(id)?.lessons ?? (await Promise.all(assignment.items.map(this.#lessonOf)));
-    const group = this.#groups.get(id) ?? { id, assignment, lessons, entries: [], isReference: false };
+    const load = (item: Item, index: number) => this.#lessonOf(item, index, assignment.exam !== undefined);
+    const lessons = this.#groups.get(id)?.lessons ?? (await Promise.all(assignment.items.map(load)));
+    const group = this.#groups.get(id) ?? { id, assignment, lessons, entries: [], references: new Map() };
     this.#groups.set(id, group);
     return group;
   }
 
-  readonly #lessonOf = async (item: Item, index: number): Promise<Group['lessons'][number]> => {
-    const text = 'text' in item ? item.text : await this.#course(item.name);
+  readonly #lessonOf = async (item: Item, index: number, isExam: boolean): Promise<Group['lessons'][number]> => {
+    const text = 'text' in item ? item.text : await this.#course(item.name, isExam);
     const title = parseHeader(text ?? '')?.title ?? ('name' in item ? item.name : `Lesson ${index + 1}`);
     return { title: plainLine(title), text };
   };

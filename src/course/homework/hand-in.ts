@@ -56,34 +56,34 @@ export function handInText({ name, studentId, date, build, assignment, works }: 
 
 /** Throws HomeworkError. */
 export function parseHandIn(text: string): HandIn {
-  const fields = fieldsOf(parseJson(text, 'hand-in', MAX_HAND_IN), 'hand-in', HAND_IN_FORMAT);
+  const fields = fieldsOf(parseJson(text, 'submission', MAX_HAND_IN), 'submission', HAND_IN_FORMAT);
   const { name, studentId, date, build, works } = fields;
   const assignment = readAssignment(fields['assignment']);
   if (typeof date !== 'string' || !/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{3})?Z$/.test(date))
-    throw new HomeworkError('The hand-in has no date of the form 2026-01-31T12:00:00Z.');
+    throw new HomeworkError('The submission needs a date such as 2026-01-31T12:00:00Z.');
   if (!Array.isArray(works) || works.length !== assignment.items.length)
-    throw new HomeworkError('The hand-in does not have one work for each lesson of its assignment.');
+    throw new HomeworkError('The submission must have one entry for each item in its assignment.');
   return {
     name: lineOf(name, "The student's name", MAX_NAME),
     ...(studentId !== undefined && { studentId: lineOf(studentId, 'The student ID', MAX_NAME) }),
     date,
-    build: lineOf(build, 'The build of the hand-in', 64),
+    build: lineOf(build, "The submission's build ID", 64),
     assignment,
-    works: works.map((work, i) => (work === null ? null : parseWork(work, `The work on lesson ${i + 1}`))),
+    works: works.map((work, i) => (work === null ? null : parseWork(work, `The saved run for item ${i + 1}`))),
   };
 }
 
 /** Reads parsed JSON. `what` is the subject of the messages. Throws HomeworkError. */
-export function parseWork(value: unknown, what = 'The work'): Work {
+export function parseWork(value: unknown, what = 'The saved run'): Work {
   const bad = (reason: string) => new HomeworkError(`${what} is damaged: ${reason}.`);
   if (!isObject(value)) throw bad('it is not an object');
   const { lessonHash, guesses, hints, shown, place } = value;
   const { steps, stepsDone } = isObject(place) ? place : { steps: undefined, stepsDone: undefined };
   const progress = isCount(steps) && isCount(stepsDone) ? { place: { steps, stepsDone } } : {};
   if (typeof lessonHash !== 'string' || !/^[0-9a-f]{16}$/.test(lessonHash)) throw bad('"lessonHash" is not a hash');
-  if (!isList(guesses, isGuess)) throw bad('"guesses" does not list names with guesses');
-  if (!isHints(hints)) throw bad('"hints" does not give a count for each step');
-  if (!isList(shown, isCount)) throw bad('"shown" does not list steps');
+  if (!isList(guesses, isGuess)) throw bad('"guesses" must be a list of questions and answers');
+  if (!isHints(hints)) throw bad('"hints" must map step numbers to counts');
+  if (!isList(shown, isCount)) throw bad('"shown" must be a list of step numbers');
   try {
     return { lessonHash, recording: parseRecording(value['recording']), guesses, hints, shown, ...progress };
   } catch (error) {

@@ -34,7 +34,7 @@ export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<
   const task = version === undefined ? given : { ...given, text: lessonTextFor(given.text, version) };
   const { assignment, index, student, text, work } = task;
   const { lesson, mistakes } = parseLesson(text);
-  if (lesson === undefined) return uncheckable(`Line ${mistakes[0]?.line} of the lesson has a mistake.`);
+  if (lesson === undefined) return uncheckable(`The lesson has an error on line ${mistakes[0]?.line}.`);
   const seed = seedOf(assignment, index, student, lesson);
   const placement = createInThread(programs);
   let failure: string | undefined;
@@ -53,7 +53,7 @@ export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<
     const { done, total } = progressOf(judge);
     // Another version leaves no doubt if the student's own page got exactly as far.
     const mismatch = work.place?.stepsDone === done && work.place.steps === total ? undefined : versionMismatchOf(task);
-    const doubt = mismatch ?? failure ?? (judge.errors.size > 0 ? 'A query of the lesson has failed.' : undefined);
+    const doubt = mismatch ?? failure ?? (judge.errors.size > 0 ? 'A lesson query failed.' : undefined);
     if (grade.kind !== 'unsolved' || doubt === undefined) return grade;
     return { ...grade, kind: 'uncheckable', detail: `${doubt} The replay does not solve the lesson.` };
   } catch (error) {
@@ -87,8 +87,8 @@ const isSolved = (judge: Judge): boolean => stepsDone(judge) === judge.lesson.st
 
 /** The reason why a replay may differ from the student's run. */
 function versionMismatchOf({ text, work }: Task): string | undefined {
-  if (!isVersionOf(text, work.lessonHash)) return 'The student had another version of the lesson.';
-  return work.recording.build === BUILD ? undefined : 'The student had another version of Kubarium.';
+  if (!isVersionOf(text, work.lessonHash)) return 'The student used another version of the lesson.';
+  return work.recording.build === BUILD ? undefined : 'The student used another version of Kubarium.';
 }
 
 function gradeOf(judge: Judge, { text, work }: Task, start: Micros): Grade {

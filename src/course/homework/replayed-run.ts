@@ -32,7 +32,8 @@ export function replayOf(recording: Recording, judge: Judge, { see, placement, m
   return {
     cluster,
     async runTo(at) {
-      if (at > maxRun) throw new HomeworkError(`The replay stops after ${maxRun / MINUTE} minutes of the run.`);
+      if (at > maxRun)
+        throw new HomeworkError(`The run exceeds the ${maxRun / MINUTE}-minute limit on simulated time.`);
       await cluster.runUntilTime(at);
       // A paused page has also seen the last records.
       const last = drainTrace(trace, cluster.now, true);

@@ -3,6 +3,8 @@ import { compareStrings } from '../../lib/order.ts';
 import { normalName, type Assignment } from './assignment.ts';
 import type { Grade } from './grade.ts';
 import type { HandIn } from './hand-in.ts';
+import { sum, totalPoints } from './points.ts';
+import { defaultScoring, type Scoring } from './scoring.ts';
 
 const MAX_QUESTIONS = 5;
 /** A note names this many other students. */
@@ -11,6 +13,8 @@ const MAX_NAMED = 5;
 /** One hand-in. Its grades change as the replays end. */
 export interface Entry {
   readonly file: string;
+  /** From the name of a Moodle or Canvas download. */
+  readonly uploaderId: string | undefined;
   readonly handIn: HandIn;
   readonly grades: Grade[];
   /** For each work, a mark that its copies share. */
@@ -25,8 +29,8 @@ export interface Group {
   readonly assignment: Assignment;
   readonly lessons: readonly { readonly title: string; readonly text: string | undefined }[];
   readonly entries: Entry[];
-  /** The file of this assignment is among the files. */
-  isReference: boolean;
+  /** The teacher's files for this assignment, by path. They can differ in their points. */
+  readonly references: Map<string, Assignment>;
 }
 
 /** A file that has no row. */
@@ -39,6 +43,8 @@ export interface Row {
   readonly file: string;
   readonly handIn: HandIn;
   readonly grades: readonly Grade[];
+  /** Unrounded. Undefined if an item has no result. */
+  readonly points: number | undefined;
   /** The student's guesses that the replays have decided. */
   readonly right: number;
   readonly answered: number;
@@ -57,6 +63,12 @@ export interface Table {
   readonly title: string;
   /** The reason to doubt that this is the teacher's assignment. May be empty. */
   readonly warning: string;
+  readonly isReference: boolean;
+  readonly isExam: boolean;
+  /** Assignments in the first two formats set no points, and keep the columns that they were released with. */
+  readonly showsPoints: boolean;
+  /** Undefined if the files disagree about the points. */
+  readonly maxPoints: number | undefined;
   readonly lessons: readonly string[];
   readonly rows: readonly Row[];
   /** The questions with the most wrong guesses. */
@@ -72,32 +84,51 @@ export interface Report {
 }
 
 export function reportOf(groups: readonly Group[], problems: readonly Problem[]): Report {
-  const sorted = groups.toSorted((a, b) => +b.isReference - +a.isReference || b.entries.length - a.entries.length);
-  const tables = sorted.map((group) => ({
-    id: group.id,
-    title: group.assignment.title,
-    warning: warningOf(group, sorted),
-    lessons: group.lessons.map(({ title }) => title),
-    rows: rowsOf(group),
-    questions: questionsOf(group),
-  }));
+  const sorted = groups.toSorted((a, b) => +hasReference(b) - +hasReference(a) || b.entries.length - a.entries.length);
+  const tables = sorted.map((group) => tableOf(group, sorted));
   const grades = groups.flatMap(({ entries }) => entries.flatMap((entry) => entry.grades));
   return { tables, problems, total: grades.length, graded: grades.filter(({ kind }) => kind !== 'waiting').length };
 }
 
-function warningOf({ isReference, assignment }: Group, groups: readonly Group[]): string {
-  const references = groups.filter((group) => group.isReference).length;
-  if (isReference)
-    return references > 1 ? `The files contain ${references} assignment files. Check that this one is yours.` : '';
-  if (references > 0) return 'This assignment differs from the assignment file. A student may have changed it.';
-  const remedy = 'Add your assignment file to check it.';
-  if (groups.length > 1) return `The hand-ins contain ${groups.length} different assignments. ${remedy}`;
-  return assignment.items.some((item) => 'text' in item)
-    ? `The text of a lesson comes from the hand-ins. ${remedy}`
-    : '';
+const hasReference = ({ references }: Group): boolean => references.size > 0;
+
+function tableOf(group: Group, groups: readonly Group[]): Table {
+  const { id, assignment, lessons, references, entries } = group;
+  const isReference = hasReference(group);
+  // Students can edit the points in their copies, so the teacher's file overrides them.
+  const copies = isReference ? [...references.values()] : entries.map(({ handIn }) => handIn.assignment);
+  const scorings = copies.map((copy) => copy.scoring ?? defaultScoring(lessons.length));
+  const scoring = new Set(scorings.map((copy) => JSON.stringify(copy))).size === 1 ? scorings[0] : undefined;
+  const conflict = isReference
+    ? `These assignment files set different points, so use only one of them: ${listOf([...references.keys()])}.`
+    : 'The submissions disagree about the points for each item. Add your assignment file to set them.';
+  return {
+    id,
+    title: assignment.title,
+    warning: scoring === undefined ? conflict : warningOf(group, groups),
+    isReference,
+    isExam: assignment.exam !== undefined,
+    showsPoints: copies.some((copy) => copy.scoring ?? copy.exam ?? copy.askFor),
+    maxPoints: scoring && sum(scoring.points),
+    lessons: lessons.map(({ title }) => title),
+    rows: rowsOf(group, scoring),
+    questions: questionsOf(group),
+  };
 }
 
-function rowsOf({ entries, lessons }: Group): Row[] {
+function warningOf(group: Group, groups: readonly Group[]): string {
+  const references = groups.filter(hasReference).length;
+  if (hasReference(group))
+    return references > 1 ? `You added ${references} assignment files. Check that this one is yours.` : '';
+  if (references > 0) return 'This assignment differs from the assignment file. A student may have changed it.';
+  const remedy = 'Add your assignment file to check it.';
+  if (groups.length > 1) return `The submissions contain ${groups.length} different assignments. ${remedy}`;
+  const { items, scoring } = group.assignment;
+  if (items.some((item) => 'text' in item)) return `A lesson's text was taken from the submissions. ${remedy}`;
+  return scoring === undefined ? '' : `The scoring was taken from the submissions. ${remedy}`;
+}
+
+function rowsOf({ entries, lessons }: Group, scoring: Scoring | undefined): Row[] {
   const names = new Map(entries.map((entry) => [entry, normalName(entry.handIn.name)]));
   const nameOf = (entry: Entry): string => names.get(entry) ?? '';
   const marksOf = ({ origins, grades }: Entry, i: number): string[] =>
@@ -105,16 +136,21 @@ function rowsOf({ entries, lessons }: Group): Row[] {
   const byName = groupBy(entries, (entry) => [nameOf(entry)]);
   const byMark = groupBy(entries, (entry) => lessons.flatMap((_, i) => marksOf(entry, i)));
   const notesOf = (entry: Entry): string[] => {
-    const sameNameFiles = (byName.get(nameOf(entry)) ?? []).filter((other) => other !== entry).map(({ file }) => file);
+    const sameNameFiles = (byName.get(nameOf(entry)) ?? [])
+      .filter((other) => other !== entry && !haveDifferentIds(entry, other))
+      .map(({ file }) => file);
     const equal = lessons.flatMap(({ title }, i) => {
       const others = marksOf(entry, i).flatMap((mark) => byMark.get(mark) ?? []);
-      const copies = others.filter((other) => nameOf(other) !== nameOf(entry));
+      const copies = others.filter((other) => nameOf(other) !== nameOf(entry) || haveDifferentIds(entry, other));
       const students = copies.map(({ handIn }) => handIn.name);
       if (copies.length > 0 && entry.hasOwnSeed[i] && !copies.some(({ hasOwnSeed }) => hasOwnSeed[i]))
         return [`The run of "${title}" was started under this name, and ${listOf(students)} submitted a copy.`];
-      return students.length === 0 ? [] : [`The run of "${title}" equals that of ${listOf(students)}.`];
+      return students.length === 0 ? [] : [`The run of "${title}" is identical to the one from ${listOf(students)}.`];
     });
-    return [...equal, ...(sameNameFiles.length === 0 ? [] : [`The same name is in ${listOf(sameNameFiles)}.`])];
+    return [
+      ...equal,
+      ...(sameNameFiles.length === 0 ? [] : [`The same name also appears in ${listOf(sameNameFiles)}.`]),
+    ];
   };
   // Without its accents, "Émile" stands among the names with E.
   const keyOf = (entry: Entry): string => nameOf(entry).normalize('NFD').replace(/\p{M}/gu, '');
@@ -124,11 +160,18 @@ function rowsOf({ entries, lessons }: Group): Row[] {
       const { file, handIn, grades } = entry;
       const answers = grades.flatMap((grade) => grade.answers);
       const right = answers.filter(({ isRight }) => isRight).length;
-      return { file, handIn, grades: [...grades], right, answered: answers.length, notes: notesOf(entry) };
+      const points = scoring && totalPoints(scoring, handIn, grades);
+      return { file, handIn, grades: [...grades], points, right, answered: answers.length, notes: notesOf(entry) };
     });
 }
 
-function groupBy<T>(items: readonly T[], keysOf: (item: T) => readonly string[]): Map<string, T[]> {
+/** Tells namesakes apart. */
+function haveDifferentIds(a: Entry, b: Entry): boolean {
+  const differ = (first = '', second = '') => first !== '' && second !== '' && normalName(first) !== normalName(second);
+  return differ(a.uploaderId, b.uploaderId) || differ(a.handIn.studentId, b.handIn.studentId);
+}
+
+export function groupBy<T>(items: readonly T[], keysOf: (item: T) => readonly string[]): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items)
     for (const key of keysOf(item)) {

@@ -42,3 +42,9 @@ function readNumber(value: unknown, what: string, max: number): number {
   if (typeof value === 'number' && value >= 0 && value <= max) return value;
   throw new HomeworkError(`${what} must be a number from 0 to ${max}.`);
 }
+
+/** Moodle and Canvas show two decimals. */
+export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
+
+export const pointsText = (points: number | undefined, maxPoints = 0): string =>
+  points === undefined ? '' : `${roundPoints(points)} of ${roundPoints(maxPoints)}`;

@@ -16,12 +16,12 @@ import type { Replay } from './replayed-run.ts';
 /** The page may have seen the end of a wait this much earlier than the grader. */
 const SLACK = 2 * SECOND;
 const FAST_POLL_INTERVAL = 50 * MILLISECOND;
-const SETUP_MISMATCH = "The run does not start with the lesson's set-up, or the student acted before its end.";
+const SETUP_MISMATCH = "The run does not start with the lesson's setup, or the student interrupted it.";
 
 /** Throws HomeworkError if the run has another seed, other machines, or lacks the lesson's own recording. */
 export function checkStart(lesson: Lesson, seed: number, run: Recording): void {
   const { recording: own } = lesson;
-  if (run.seed !== seed) throw new HomeworkError("The run's seed does not belong to this name and assignment.");
+  if (run.seed !== seed) throw new HomeworkError("The run's seed doesn't match this student's name and assignment.");
   const given = parseTopology(run.topology);
   // The page chooses the gateway, the secret and, unless the lesson does, the cloud. The wiring depends on the version in
   // which the student began.
@@ -32,7 +32,7 @@ export function checkStart(lesson: Lesson, seed: number, run: Recording): void {
       `The run started on Kubernetes ${given.version}, but the assignment uses ${wanted.version}.`,
     );
   if (stableStringify(given) !== stableStringify(wanted))
-    throw new HomeworkError('The run has other machines than the lesson.');
+    throw new HomeworkError('The run uses different machines from the lesson.');
   if (own === undefined) return;
   const first = run.inputs.slice(0, own.inputs.length);
   if (run.epoch !== own.epoch || stableStringify(first) !== stableStringify(own.inputs))
@@ -52,7 +52,7 @@ export async function followSetUp(judge: Judge, replay: Replay): Promise<Start> 
   } catch (error) {
     if (!(error instanceof ScriptError)) throw error;
     driver.check();
-    throw new HomeworkError(`Line ${error.line} of the lesson's set-up fails in this run.`);
+    throw new HomeworkError(`The lesson's setup failed on line ${error.line} during the replay.`);
   }
 }
 

@@ -26,7 +26,7 @@ const NESTED = streamedZip(['a', 'A'], ['in.zip', zipSync({ x: strToU8('X') })],
 it('loses no file behind a nested ZIP, or with a repeated name', async () => {
   expect(await list(NESTED)).toEqual([
     'z/a: A',
-    'z/in.zip: The file is a ZIP inside a ZIP. Unpack it first.',
+    'z/in.zip: Nested ZIPs are not supported. Extract this one first.',
     'z/b: B',
     'z/b: C',
   ]);
@@ -52,8 +52,8 @@ it('reads ZIP64', async () => {
 });
 
 it.each([
-  [8, 'The file has a password.'],
-  [10, 'The ZIP packs this file with an unknown method.'],
+  [8, 'The file is password-protected.'],
+  [10, 'The file uses an unsupported compression method.'],
   [42, 'The file is damaged.'],
 ])('keeps the other files if byte %i of an entry is wrong', async (offset, problem) => {
   const zip = streamedZip(['a', 'A'], ['b', 'B']);

@@ -45,7 +45,7 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 
 function textOf(file: string, bytes: Uint8Array): Unpacked {
   if (bytes.length > MAX_HAND_IN) return { file, problem: TOO_LARGE };
-  if (isZip(bytes)) return { file, problem: 'The file is a ZIP inside a ZIP. Unpack it first.' };
+  if (isZip(bytes)) return { file, problem: 'Nested ZIPs are not supported. Extract this one first.' };
   return { file, text: decodeText(bytes) };
 }
 
@@ -60,18 +60,18 @@ function unzip(name: string, bytes: Uint8Array): Unpacked[] {
     }
   } catch (error) {
     const part = found.length > 0 ? 'The rest of this ZIP' : 'This ZIP';
-    found.push({ file: name, problem: `${part} was not read: ${messageOf(error)}.` });
+    found.push({ file: name, problem: `${part} could not be read: ${messageOf(error)}.` });
   }
-  return found.length > 0 ? found : [{ file: name, problem: 'The ZIP has no files.' }];
+  return found.length > 0 ? found : [{ file: name, problem: 'The ZIP is empty.' }];
 }
 
 function extract(file: string, { method, isEncrypted, data }: ZipEntry, budget: { bytes: number }): Unpacked {
-  if (isEncrypted) return { file, problem: 'The file has a password.' };
+  if (isEncrypted) return { file, problem: 'The file is password-protected.' };
   if (data === undefined) return { file, problem: 'The file is damaged.' };
   budget.bytes -= data.length;
   if (method === STORED) return textOf(file, data);
   if (method === DEFLATE) return inflate(file, data, budget);
-  return { file, problem: 'The ZIP packs this file with an unknown method.' };
+  return { file, problem: 'The file uses an unsupported compression method.' };
 }
 
 /** Counts the bytes, because a ZIP can lie about its sizes. */

@@ -21,7 +21,7 @@ export interface ZipEntry {
   readonly data: Uint8Array | undefined;
 }
 
-const damaged = (): Error => new Error('its list of files is missing or damaged, so the download may be incomplete');
+const damaged = (): Error => new Error('its file index is missing or damaged, so the download may be incomplete');
 
 /** Throws when it reaches a damaged part of the directory. */
 export function* zipEntries(zip: Uint8Array): Generator<ZipEntry, void, undefined> {

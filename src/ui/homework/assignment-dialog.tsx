@@ -1,9 +1,21 @@
 import { useState, type ReactNode } from 'react';
-import { assignmentText, MAX_ITEMS, MAX_TITLE, parseAssignment } from '../../course/homework/assignment.ts';
-import type { Assignment, Item } from '../../course/homework/assignment.ts';
+import { DOMAINS, EXAM_MINUTES, EXAM_NAMES, EXAM_TASKS, type ExamName } from '../../course/exam/curricula.ts';
+import { drawTasks } from '../../course/exam/draw.ts';
+import type { ExamTask } from '../../course/exam/task.ts';
+import {
+  assignmentText,
+  MAX_EXAM_MINUTES,
+  MAX_ITEMS,
+  MAX_TITLE,
+  parseAssignment,
+} from '../../course/homework/assignment.ts';
+import type { Assignment } from '../../course/homework/assignment.ts';
+import { sum } from '../../course/homework/points.ts';
+import { DEFAULT_COSTS, DEFAULT_POINTS, roundPoints, type Scoring } from '../../course/homework/scoring.ts';
 import { startingVersion } from '../../course/kubernetes-version.ts';
+import { must } from '../../lib/assert.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
-import { COURSE, type Entry } from '../lessons/catalogue.ts';
+import { COURSE } from '../lessons/catalogue.ts';
 import { readDraft } from '../lessons/draft.ts';
 import { FileButton } from '../lessons/file-button.tsx';
 import { load } from '../lessons/open-lesson.ts';
@@ -12,57 +24,95 @@ import { useRun } from '../session/use-run.ts';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { Choices, idOf, NumberField, SelectField, type Choice, type Picks } from './assignment-fields.tsx';
 import css from './homework.module.css';
 import { linkOf } from './open-assignment.ts';
-import { headerOf, minutesOf, slugOf } from './titles.ts';
+import { headerOf, slugOf } from './titles.ts';
 
-const idOf = (item: Item): string => ('name' in item ? item.name : item.text);
-const itemOf = (entry: Entry): Item => ({ name: entry.name, version: startingVersion(entry) });
-const PARTS = [...new Set(COURSE.map(({ part }) => part))].map(
-  (part) => [part, COURSE.filter((one) => one.part === part).map(itemOf)] as const,
-);
+const LESSONS = COURSE.map((entry): Choice => ({
+  ...entry,
+  group: entry.part,
+  item: { name: entry.name, version: startingVersion(entry) },
+}));
+const KINDS = [
+  [undefined, 'Lessons'],
+  ...EXAM_NAMES.map((name) => [name, `${name.toUpperCase()} practice exam`] as const),
+] as const;
+const IDENTITIES = [
+  [undefined, 'Name'],
+  ['id', 'Name and student ID'],
+  ['email', 'Name and email'],
+] as const;
+const DEFAULT_TASK_COUNT = 6;
 
-/** A teacher picks the lessons of a homework. */
+type Basics = Pick<Assignment, 'title' | 'askFor'>;
+
+interface Exam {
+  readonly name: ExamName;
+  readonly tasks: ReadonlyMap<string, ExamTask>;
+}
+
+/** A teacher picks lessons or exam tasks, and sets their points. */
 export function AssignmentDialog(): ReactNode {
   const run = useRun();
-  const [title, setTitle] = useState('Homework');
-  const [own, setOwn] = useState<readonly Item[]>([]);
-  const [picked, setPicked] = useState<readonly string[]>([]);
-  const parts = own.length === 0 ? PARTS : [['Your own lessons', own] as const, ...PARTS];
-  const items = [...PARTS.flatMap(([, all]) => all), ...own].filter((item) => picked.includes(idOf(item)));
+  const [title, setTitle] = useState<string>();
+  const [askFor, setAskFor] = useState<Assignment['askFor']>();
+  const [exam, setExam] = useState<ExamName>();
+  const [tasks, setTasks] = useState<Exam['tasks']>();
+  const chooseKind = (name: ExamName | undefined): void => {
+    setExam(name);
+    import('./exam-tasks.ts').then(({ TASKS }) => setTasks(TASKS)).catch((error: unknown) => complain(run, error));
+  };
+  const basics = { title: title ?? (exam ? 'Exam' : 'Homework'), askFor };
+  return (
+    <Modal title="Make an assignment">
+      <div className={css.settings}>
+        <label className={css.title}>
+          Title
+          <input maxLength={MAX_TITLE} value={basics.title} onChange={({ target }) => setTitle(target.value)} />
+        </label>
+        <SelectField<ExamName | undefined> label="Kind" options={KINDS} onChange={chooseKind} />
+        <SelectField<Assignment['askFor']> label="Students enter" options={IDENTITIES} onChange={setAskFor} />
+      </div>
+      {exam && tasks ? <ExamForm key={exam} name={exam} tasks={tasks} {...basics} /> : <LessonForm {...basics} />}
+    </Modal>
+  );
+}
+
+/** Keeps the order of `choices`, so that picking the same items again gives the same assignment id. */
+function selectionOf(choices: readonly Choice[], picks: Picks) {
+  const chosen = choices.filter(({ item }) => picks.has(idOf(item)));
+  return {
+    items: chosen.map(({ item }) => item),
+    points: chosen.map(({ item }) => must(picks.get(idOf(item)))),
+    minutes: sum(chosen.map(({ minutes }) => minutes)),
+  };
+}
+
+function LessonForm(basics: Basics): ReactNode {
+  const run = useRun();
+  const [own, setOwn] = useState<readonly Choice[]>([]);
+  const [picks, setPicks] = useState<Picks>(new Map());
+  const [hintPercent, setHint] = useState(DEFAULT_COSTS.hintPercent);
+  const [showMePercent, setShowMe] = useState(DEFAULT_COSTS.showMePercent);
+  const { items, points, minutes } = selectionOf([...LESSONS, ...own], picks);
   const addOwn = (text: string): void => {
     const add = (): void => {
-      setOwn((old) => [...old.filter((item) => idOf(item) !== text), { text }]);
-      setPicked((old) => [...old, text]);
+      const choice = { ...headerOf({ text }), item: { text }, group: 'Your own lessons' };
+      setOwn((old) => [...old.filter(({ item }) => idOf(item) !== text), choice]);
+      setPicks((old) => new Map([[text, DEFAULT_POINTS], ...old]));
     };
     load({ text }, {}).then(add, (error: unknown) => complain(run, error));
   };
   const draft = readDraft();
   return (
-    <Modal title="Make an assignment">
-      <label className={css.title}>
-        Title
-        <input maxLength={MAX_TITLE} value={title} onChange={({ target }) => setTitle(target.value)} />
-      </label>
-      <div className={css.choices}>
-        {parts.map(([part, all]) => (
-          <fieldset key={part}>
-            <legend>{part}</legend>
-            {all.map((item) => {
-              const id = idOf(item);
-              const toggle = (): void =>
-                setPicked(picked.includes(id) ? picked.filter((one) => one !== id) : [...picked, id]);
-              return (
-                <label key={id}>
-                  <input type="checkbox" checked={picked.includes(id)} onChange={toggle} />
-                  <span>{headerOf(item).title}</span> <small>{headerOf(item).minutes} min</small>
-                </label>
-              );
-            })}
-          </fieldset>
-        ))}
+    <>
+      <div className={css.settings}>
+        <NumberField label="A hint costs" unit="% of a lesson" max={100} value={hintPercent} onChange={setHint} />
+        <NumberField label="Show me costs" unit="% per step" max={100} value={showMePercent} onChange={setShowMe} />
       </div>
-      <Uses assignment={{ title, items }}>
+      <Choices choices={[...own, ...LESSONS]} picks={picks} onChange={setPicks} />
+      <Uses assignment={{ ...basics, items, scoring: { points, hintPercent, showMePercent } }} minutes={minutes}>
         <FileButton label="Add a lesson file" take={addOwn} />
         {draft !== undefined && (
           <button type="button" className={app.button} onClick={() => addOwn(draft)}>
@@ -70,14 +120,58 @@ export function AssignmentDialog(): ReactNode {
           </button>
         )}
       </Uses>
-    </Modal>
+    </>
   );
 }
 
-function Uses({ assignment, children }: { readonly assignment: Assignment; readonly children: ReactNode }): ReactNode {
+function drawPicks({ name, tasks }: Exam, count: number): Picks {
+  const drawn = drawTasks(tasks, name, Math.random(), Math.max(0, Math.min(count, MAX_ITEMS)));
+  return new Map(drawn.map((task) => [task, DEFAULT_POINTS]));
+}
+
+function ExamForm({ name, tasks, ...basics }: Exam & Basics): ReactNode {
+  const [picks, setPicks] = useState(() => drawPicks({ name, tasks }, DEFAULT_TASK_COUNT));
+  const [customLimit, setLimit] = useState<number>();
+  const choices = DOMAINS[name].flatMap(({ id, title: group }) =>
+    [...tasks]
+      .filter(([, { domains }]) => domains[name]?.id === id)
+      .map(([task, { lesson }]): Choice => ({ ...lesson, group, item: { name: task } })),
+  );
+  const { items, points, minutes } = selectionOf(choices, picks);
+  const exam = { name, minutes: customLimit ?? Math.ceil((items.length * EXAM_MINUTES) / EXAM_TASKS) };
+  const draw = (count: number): void => setPicks(drawPicks({ name, tasks }, count));
+  return (
+    <>
+      <div className={css.settings}>
+        <NumberField label="Number of tasks" max={MAX_ITEMS} value={items.length || NaN} onChange={draw} />
+        <button type="button" className={app.button} onClick={() => draw(items.length || DEFAULT_TASK_COUNT)}>
+          Draw again
+        </button>
+        <NumberField
+          label="Time limit"
+          unit="minutes"
+          max={MAX_EXAM_MINUTES}
+          value={exam.minutes}
+          onChange={setLimit}
+        />
+      </div>
+      <Choices choices={choices} picks={picks} onChange={setPicks} />
+      <Uses assignment={{ ...basics, items, exam, scoring: { points, ...DEFAULT_COSTS } }} minutes={minutes} />
+    </>
+  );
+}
+
+interface UsesProps {
+  readonly assignment: Assignment & { readonly scoring: Scoring };
+  readonly minutes: number;
+  readonly children?: ReactNode;
+}
+
+function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
   const run = useRun();
   const [link, setLink] = useState<{ readonly text: string; readonly url: string }>();
-  const { title, items } = assignment;
+  const { title, items, exam, scoring } = assignment;
+  const points = counted(roundPoints(sum(scoring.points.filter(Number.isFinite))), 'point');
   const text = assignmentText(assignment);
   const button = (label: string, action: () => void, look = ''): ReactNode => {
     const click = (): void => {
@@ -101,8 +195,9 @@ function Uses({ assignment, children }: { readonly assignment: Assignment; reado
     <>
       <p className={css.sum} role="status">
         {items.length === 0
-          ? `Pick up to ${MAX_ITEMS} lessons and exercises. Students don't need an account.`
-          : `${counted(items.length, 'lesson')}, about ${minutesOf(items)} minutes. Save the file too, because submissions are checked against it.`}
+          ? `Pick up to ${MAX_ITEMS} ${exam ? 'tasks' : 'lessons and exercises'}. Students don't need an account.`
+          : `${counted(items.length, exam ? 'task' : 'lesson')}, ${points}, about ${minutes} minutes. Save the file too, because submissions are checked against it.`}
+        {exam && " Kubarium doesn't proctor the exam, and its solutions are public."}
         {url.length > MAX_LINK_LENGTH && ' The link is long, so email or chat apps may truncate it. A file is safer.'}
       </p>
       {link?.text === text && <CopiedText name="link to this assignment" text={url} click={link} />}

@@ -6,6 +6,7 @@ import { useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
 import { GradeTable } from './grade-table.tsx';
+import { GradebookPanel } from './gradebook-panel.tsx';
 import css from './grades.module.css';
 import { useGrades } from './grades-store.ts';
 import { cancelGrading, clearGrades, gradeFiles } from './grading.ts';
@@ -13,7 +14,7 @@ import { cancelGrading, clearGrades, gradeFiles } from './grading.ts';
 /** The teacher's view of the hand-ins. */
 export function GradeDialog(): ReactNode {
   const run = useRun();
-  const { report, isBusy } = useGrades();
+  const { report, isBusy, gradebooks } = useGrades();
   const grade = (files: readonly Picked[]): void =>
     void gradeFiles(run, files).catch((error: unknown) => complain(run, error));
   return (
@@ -21,13 +22,20 @@ export function GradeDialog(): ReactNode {
       <p>
         {report === undefined
           ? 'Drop your assignment file and the submissions (or a ZIP of them) here. Kubarium grades each run by replaying it. The files stay on this computer.'
-          : "Click a result to open the student's run. Hints, Show me and guesses are self-reported."}
+          : "Click a result to open the student's run. Hints, Show me and answers are self-reported."}
+        {gradebooks === undefined &&
+          " Add Moodle's grading worksheet or Canvas's gradebook export to get it back with the points filled in."}
       </p>
       {report !== undefined && <Progress report={report} isBusy={isBusy} resume={() => grade([])} />}
-      <div className={css.results}>{report !== undefined && <Results report={report} />}</div>
+      <div className={css.results}>
+        {report !== undefined &&
+          !isBusy &&
+          [...(gradebooks ?? [])].map(([path, file]) => <GradebookPanel key={path} file={file} report={report} />)}
+        {report !== undefined && <Results report={report} />}
+      </div>
       <div className={`${app.row} ${css.tools}`}>
         <label className={`${app.button} ${css.file}`}>
-          Add submissions
+          Add files
           <input
             type="file"
             multiple

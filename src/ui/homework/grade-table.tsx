@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { RESULTS, type Grade } from '../../course/homework/grade.ts';
 import type { Row, Table } from '../../course/homework/report.ts';
+import { pointsText } from '../../course/homework/scoring.ts';
 import type { Recording } from '../../sim/session.ts';
 import { usePage } from '../session/use-run.ts';
 import { openShared } from '../share/open-shared.ts';
@@ -9,7 +10,8 @@ import { useGrades } from './grades-store.ts';
 
 /** The hand-ins of one assignment. */
 export function GradeTable({ table }: { readonly table: Table }): ReactNode {
-  const { title, warning, lessons, rows, questions } = table;
+  const { title, warning, lessons, rows, questions, showsPoints, isExam } = table;
+  const headings = [...(showsPoints ? ['Points'] : []), ...lessons, ...(isExam ? [] : ['Correct answers'])];
   return (
     <section>
       <h3>{title}</h3>
@@ -22,7 +24,7 @@ export function GradeTable({ table }: { readonly table: Table }): ReactNode {
         <table aria-label={title}>
           <thead>
             <tr>
-              {['Student', ...lessons, 'Right guesses', 'Notes'].map((head, i) => (
+              {['Student', ...headings, 'Notes'].map((head, i) => (
                 <th key={i} scope="col">
                   {head}
                 </th>
@@ -31,7 +33,7 @@ export function GradeTable({ table }: { readonly table: Table }): ReactNode {
           </thead>
           <tbody>
             {rows.map((row, i) => (
-              <StudentRow key={i} row={row} lessons={lessons} />
+              <StudentRow key={i} row={row} table={table} />
             ))}
           </tbody>
         </table>
@@ -55,22 +57,41 @@ export function GradeTable({ table }: { readonly table: Table }): ReactNode {
   );
 }
 
-function StudentRow({ row, lessons }: { readonly row: Row; readonly lessons: readonly string[] }): ReactNode {
+function StudentRow({ row, table }: { readonly row: Row; readonly table: Table }): ReactNode {
+  const { lessons, showsPoints, maxPoints, isExam } = table;
   const { file, handIn, grades, right, answered, notes } = row;
   return (
     <tr>
       <th scope="row" title={file}>
-        <bdi translate="no">{handIn.name}</bdi> <small>{handIn.date.slice(0, 10)}</small>
+        <bdi translate="no">{handIn.name}</bdi> <small translate="no">{handIn.studentId}</small>{' '}
+        <small>{handIn.date.slice(0, 10)}</small>
       </th>
+      {showsPoints && <td>{pointsText(row.points, maxPoints)}</td>}
       {grades.map((grade, i) => (
         <td key={i}>
           <Result grade={grade} recording={handIn.works[i]?.recording} student={`${handIn.name}: ${lessons[i]}`} />{' '}
           <small>{grade.detail}</small>
+          <UnmetCriteria grade={grade} />
         </td>
       ))}
-      <td>{answered > 0 && `${right} of ${answered}`}</td>
+      {!isExam && <td>{answered > 0 && `${right} of ${answered}`}</td>}
       <td className={css.notes}>{notes.join(' ')}</td>
     </tr>
+  );
+}
+
+function UnmetCriteria({ grade }: { readonly grade: Grade }): ReactNode {
+  const unmet = grade.score?.criteria.filter(({ isMet }) => !isMet) ?? [];
+  if (unmet.length === 0) return null;
+  return (
+    <details>
+      <summary>Unmet criteria</summary>
+      <ul>
+        {unmet.map(({ text }, i) => (
+          <li key={i}>{text.replaceAll('`', '')}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

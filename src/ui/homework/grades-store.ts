@@ -1,7 +1,15 @@
 import { create } from 'zustand';
+import type { FillOptions } from '../../course/homework/lms/fill.ts';
 import type { Report } from '../../course/homework/report.ts';
 
+export interface GradebookFile extends FillOptions {
+  readonly path: string;
+  readonly bytes: Uint8Array;
+}
+
 export interface GradesState {
+  /** By path. A course can have one for each section. */
+  readonly gradebooks?: ReadonlyMap<string, GradebookFile>;
   /** Undefined: the teacher has given no file. */
   readonly report?: Report | undefined;
   readonly isBusy: boolean;

@@ -1,8 +1,9 @@
-import { useEffect, useState, type ReactNode } from 'react';
-import { assignmentId, MAX_NAME, type Assignment } from '../../course/homework/assignment.ts';
+import { useEffect, useState, type ComponentProps, type ReactNode } from 'react';
+import { assignmentId, ID_LABELS, MAX_NAME, type Assignment } from '../../course/homework/assignment.ts';
 import { plainLine } from '../../course/homework/fields.ts';
 import { handInText, MAX_HAND_IN } from '../../course/homework/hand-in.ts';
 import { isHandIn } from '../../course/homework/gradebook.ts';
+import type { Scoring } from '../../course/homework/scoring.ts';
 import { FileButton } from '../lessons/file-button.tsx';
 import { usePlayer } from '../lessons/player.ts';
 import { DELETION, usePersistence } from '../saved-work/persistence.tsx';
@@ -65,7 +66,7 @@ function Stored({ handIns }: { readonly handIns: readonly HandIn[] }): ReactNode
       {handIns.map((one) => (
         <li key={keyOf(one)}>
           <span translate="no">
-            <b>{one.name}</b> <small>{one.assignment.title}</small>
+            <b>{one.name}</b> {one.studentId} <small>{one.assignment.title}</small>
           </span>
           <small>
             {one.works.filter(isSolved).length} of {one.works.length} solved
@@ -79,43 +80,63 @@ function Stored({ handIns }: { readonly handIns: readonly HandIn[] }): ReactNode
   );
 }
 
+function introductionOf({ items, exam }: Assignment): string {
+  if (exam)
+    return `This exam has ${counted(items.length, 'task')} and lasts ${counted(exam.minutes, 'minute')}. Opening it doesn't start the clock. If you have already begun, enter the same details to continue.`;
+  const titles = items.map((item) => headerOf(item).title).join('; ');
+  return `This homework has ${counted(items.length, 'lesson')} and takes about ${minutesOf(items)} minutes: ${titles}.`;
+}
+
+interface TextFieldProps extends ComponentProps<'input'> {
+  readonly label: string;
+  readonly onText: (text: string) => void;
+}
+
+function TextField({ label, onText, ...input }: TextFieldProps): ReactNode {
+  return (
+    <label>
+      {label}
+      <input {...input} maxLength={MAX_NAME} onChange={({ target }) => onText(plainLine(target.value))} />
+    </label>
+  );
+}
+
 function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const all = useHomework((state) => state.all);
-  const [typed, setTyped] = useState('');
-  const name = plainLine(typed);
-  const { items } = assignment;
+  const page = usePage();
+  const run = useRun();
+  const [name, setName] = useState('');
+  const [studentId, setId] = useState<string>();
+  const { exam, askFor } = assignment;
   const begun = [...all.values()].filter((one) => assignmentId(one.assignment) === assignmentId(assignment));
+  const start = async (): Promise<void> => {
+    if (exam) return (await import('../exam/open-exam.ts')).openAssignedExam(page, { assignment, name, studentId });
+    const handIn = newHandIn(assignment, name, studentId);
+    void addWork(handIn);
+    show(handIn);
+  };
   return (
     <form
       className={css.homework}
       onSubmit={(event) => {
         event.preventDefault();
-        const handIn = newHandIn(assignment, name);
-        void addWork(handIn);
-        show(handIn);
+        start().catch((error: unknown) => complain(run, error));
       }}
     >
-      <p>
-        This homework has {counted(items.length, 'lesson')} and takes about {minutesOf(items)} minutes:{' '}
-        {items.map((item) => headerOf(item).title).join('; ')}.
-      </p>
+      <p>{introductionOf(assignment)}</p>
       <Stored handIns={begun} />
-      <label>
-        Your name
-        <input
-          autoComplete="name"
-          maxLength={MAX_NAME}
-          value={typed}
-          onChange={({ target }) => setTyped(target.value)}
-        />
-      </label>
+      <TextField label="Your name" autoComplete="name" onText={setName} />
+      {askFor && (
+        <TextField label={`Your ${ID_LABELS[askFor]}`} type={askFor === 'email' ? 'email' : 'text'} onText={setId} />
+      )}
       <p>
-        Use the name your teacher knows you by. It determines your variant of each lesson, so you can't change it later.
+        Use the name your teacher knows you by. It determines your variant of each {exam ? 'task' : 'lesson'}, so you
+        can't change it later.
       </p>
       <div className={app.row}>
         <Close />
-        <button type="submit" className={MAIN} disabled={name === ''}>
-          Start the homework
+        <button type="submit" className={MAIN} disabled={name === '' || (askFor && !studentId)}>
+          {exam ? 'Open the exam' : 'Start the homework'}
         </button>
       </div>
     </form>
@@ -128,6 +149,12 @@ function stateOf(work: Work | null | undefined): string {
     return `${work.place?.stepsDone ?? 0} of ${counted(work.place?.steps ?? 0, work.place?.unit === 'goal' ? 'goal' : 'step')}`;
   if (work.shown.length > 0) return 'Shown';
   return Object.keys(work.hints).length > 0 ? 'Solved with hints' : 'Solved alone';
+}
+
+function costsOf({ hintPercent, showMePercent }: Scoring): string {
+  const hints = hintPercent === 0 ? 'Hints are free' : `Each hint costs ${hintPercent}% of the lesson's points`;
+  const showMe = showMePercent === 0 ? 'is free' : `costs ${showMePercent}% of the lesson's points for each step`;
+  return `${hints}. Show me ${showMe}.`;
 }
 
 function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
@@ -155,10 +182,13 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
         Homework for <b translate="no">{name}</b>. This browser saves your work, so you can continue another day.{' '}
         {isAtRisk && `It may also delete saved data. ${DELETION} You can restore your work from a submission file.`}
       </p>
-      <ol className={css.list} aria-label="lessons of the homework">
+      <ol className={css.list} aria-label="homework lessons">
         {assignment.items.map((item, i) => (
           <li key={i} data-solved={isSolved(works[i]) || undefined}>
-            <b>{headerOf(item).title}</b>
+            <span>
+              <b>{headerOf(item).title}</b>{' '}
+              {assignment.scoring && <small>{counted(assignment.scoring.points[i] ?? 0, 'point')}</small>}
+            </span>
             <small>{stateOf(works[i]) || `${headerOf(item).minutes} min`}</small>
             <button type="button" className={app.button} onClick={() => open(i)}>
               {isSolved(works[i]) ? 'Open' : works[i] ? 'Continue' : 'Start'}
@@ -166,9 +196,10 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
           </li>
         ))}
       </ol>
+      {assignment.scoring && <p>{costsOf(assignment.scoring)}</p>}
       <p role="status">
         {saved === undefined
-          ? '“Hand in” saves a file with your name, your guesses, your use of hints and Show me, and everything you typed.'
+          ? `“Hand in” saves a file with your name${assignment.askFor ? ` and ${ID_LABELS[assignment.askFor]}` : ''}, your answers, your use of hints and Show me, and everything you typed.`
           : `Give the file ${saved} to your teacher. Kubarium doesn't send it for you.`}
       </p>
       <div className={`${app.row} ${css.tools}`}>
@@ -208,6 +239,7 @@ function All(): ReactNode {
   const take = async (text: string): Promise<void> => {
     if (!isHandIn(text)) return openAssignment(page, text);
     const handIn = parseOwnHandIn(text);
+    if (handIn.assignment.exam) throw new Error("A submitted exam can't be continued. Open it under Grade homework.");
     await addWork(withoutOutdated(handIn, all.get(keyOf(handIn))));
     show(handIn);
   };

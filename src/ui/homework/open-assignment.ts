@@ -70,6 +70,7 @@ export async function openItem(page: Page, handIn: HandIn, index: number): Promi
   const hash = work && isVersionOf(loaded.text, work.lessonHash) ? work.lessonHash : lessonHash(loaded.text);
   const homework: Homework = {
     student: name,
+    item: { key: keyOf(handIn), index },
     help: work ? { hints: work.hints, shown: work.shown } : NO_HELP,
     keep: keeper(handIn, index, hash, progressOf({ lesson: loaded.lesson, results: [] })),
   };

@@ -42,7 +42,7 @@ function withMessage(message: object): Input[] {
   return inputs.toSpliced(BREAKING, 0, { at, kind: 'text', process: 'laptop/terminal', text: JSON.stringify(message) });
 }
 
-const FOREIGN = /^not checkable \(The run does not start with the lesson's set-up/;
+const FOREIGN = /^not checkable \(The run does not start with the lesson's setup/;
 
 describe('the grader', () => {
   it('lets a student look around during the set-up, and stops when the lesson is solved', async () => {
@@ -62,7 +62,7 @@ describe('the grader', () => {
     expect(await resultOf(workWith({ seed: seed + 2 }))).toMatch(/^not checkable \(The run's seed/);
     expect(await resultOf(workWith({}), { student: 'Somebody Else' })).toMatch(/^not checkable \(The run's seed/);
     const topology = { ...recorded.recording.topology, workers: 5_000 };
-    expect(await resultOf(workWith({ topology }))).toMatch(/^not checkable \(The run has other machines/);
+    expect(await resultOf(workWith({ topology }))).toMatch(/^not checkable \(The run uses different machines/);
   });
 
   it('never fails the work on an older lesson or build', async () => {
@@ -78,12 +78,14 @@ describe('the grader', () => {
       .replace('app: red', 'odd: a b(\napp: red')
       .replace('wait configmap/copy', 'wait pods -l a={{odd}}');
     const work = workWith({}, { lessonHash: lessonHash(broken) });
-    expect(await resultOf(work, { text: broken })).toMatch(/^not checkable \(A query of the lesson has failed/);
+    expect(await resultOf(work, { text: broken })).toMatch(/^not checkable \(A lesson query failed/);
   });
 
   it('ends an endless run', async () => {
     const endless = workWith({ inputs: without('copy'), until: 1e15 });
-    expect(await resultOf(endless, {}, MINUTE)).toBe('not checkable (The replay stops after 1 minutes of the run.)');
+    expect(await resultOf(endless, {}, MINUTE)).toBe(
+      'not checkable (The run exceeds the 1-minute limit on simulated time.)',
+    );
   });
 
   it("demands the inputs of a lesson's own recording", async () => {
@@ -127,11 +129,11 @@ describe('kubarium grade', () => {
     expect(output).toMatch(/^=Second .\. +solved with hints \(1 hint\) .* 0 of 1 /m);
     expect(output).toMatch(/^Third .\. +shown \(2 of 2 steps\)/m);
     expect(output).toMatch(/^Fourth \[2J .\. +not solved \(1 of 2 steps\)/m);
-    expect(output.match(/\S+(?= \S+: The run of .* equals)/g)).toEqual(['=Second', 'Élève']);
+    expect(output.match(/\S+(?= \S+: The run of .* is identical)/g)).toEqual(['=Second', 'Élève']);
     expect(output).toContain(
       '1 of 4 wrong in "The missing ConfigMap": How many ConfigMaps does the repair of … create?',
     );
-    expect(output).toContain('e.json: The hand-in is not JSON, or it is cut off.');
+    expect(output).toContain('e.json: The submission is truncated or not valid JSON.');
     expect(readFileSync(csv, 'utf8')).toMatch(/^\ufeff"Student","The missing ConfigMap",.*\r\n"'=Second /);
   });
 });
