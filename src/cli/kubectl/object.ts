@@ -100,3 +100,9 @@ export function splitApiVersion(apiVersion: string): { readonly group: string; r
     ? { group: '', version: apiVersion }
     : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
 }
+
+/** Models resource.Helper.Create, which lets the output of `get -o yaml` be created again. */
+export function withoutResourceVersion(object: Obj): Obj {
+  const path = ['metadata', 'resourceVersion'];
+  return str(object, ...path) === '' ? object : withValue(object, path, undefined);
+}

@@ -4,7 +4,7 @@ import { signerOf } from '../../lib/x509/issue.ts';
 import { hostNames } from '../../lib/x509/name.ts';
 import { connectionIn, kubeConfigText } from '../../client/kube-config.ts';
 import { CA, CERTIFICATES as PKI_CERTIFICATES, type CertificateSpec } from '../../kubeadm/certificates.ts';
-import { DEFAULT_CLUSTER } from '../../kubeadm/configuration.ts';
+import { DEFAULT_CLUSTER, type ClusterConfiguration } from '../../kubeadm/configuration.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { sortBy } from '../../lib/order.ts';
 import { formatTime } from '../../lib/time.ts';
@@ -12,6 +12,7 @@ import type { Credentials, Micros } from '../../sim/env.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import type { Task } from '../../unix/task.ts';
 import { asAdmin, KUBERNETES, KubeadmError, readConfiguration, type Call, type KubeadmCommand } from './call.ts';
+import { parseClusterConfiguration } from './config-file.ts';
 import { issue } from './issue.ts';
 import { shortDuration } from './short-duration.ts';
 import { table } from './table.ts';
@@ -58,7 +59,7 @@ export const CERTIFICATE_COMMANDS: readonly KubeadmCommand[] = [
     name: 'certs check-expiration',
     about: 'Check certificates expiration for a Kubernetes cluster',
     async run(call) {
-      await announce(call, 'check-expiration');
+      await loadConfiguration(call, 'check-expiration');
       await call.task.print(expirations(call.task));
     },
   },
@@ -66,8 +67,8 @@ export const CERTIFICATE_COMMANDS: readonly KubeadmCommand[] = [
     name: 'certs renew all',
     about: 'Renew all available certificates',
     async run(call) {
-      await announce(call, 'renew');
-      for (const certificate of CERTIFICATES) await renew(call.task, certificate);
+      const cluster = await loadConfiguration(call, 'renew');
+      for (const certificate of CERTIFICATES) await renew(call.task, certificate, cluster);
       await call.task.print(
         '\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.\n',
       );
@@ -77,24 +78,27 @@ export const CERTIFICATE_COMMANDS: readonly KubeadmCommand[] = [
     name: `certs renew ${certificate.name}`,
     about: `Renew the ${certificate.title}`,
     async run(call: Call) {
-      await announce(call, 'renew');
-      await renew(call.task, certificate);
+      const cluster = await loadConfiguration(call, 'renew');
+      await renew(call.task, certificate, cluster);
     },
   })),
 ];
 
 /** These commands also work while the cluster does not. */
-async function announce(call: Call, prefix: string): Promise<void> {
+async function loadConfiguration(call: Call, prefix: string): Promise<ClusterConfiguration> {
   const { task } = call;
   try {
-    await asAdmin(call, (client) => readConfiguration(call, client, prefix));
+    const text = await asAdmin(call, (client) => readConfiguration(call, client, prefix));
+    const { certificateValidityPeriod } = parseClusterConfiguration(text, call.release);
     await task.print('\n');
+    return { ...DEFAULT_CLUSTER, certificateValidityPeriod };
   } catch (error) {
-    if (error instanceof KubeadmError) return;
+    if (error instanceof KubeadmError) return DEFAULT_CLUSTER;
     if (!(error instanceof RpcFailure)) throw error;
     await task.print(
       `[${prefix}] Error reading configuration from the Cluster. Falling back to default configuration\n\n`,
     );
+    return DEFAULT_CLUSTER;
   }
 }
 
@@ -108,13 +112,17 @@ function read({ env: { disk } }: Task, path: string): Credentials | undefined {
   return certificate === undefined ? undefined : { certificate, key: disk.read(path.replace(/crt$/, 'key')) ?? '' };
 }
 
-async function renew(task: Task, { name, authority, title }: Certificate): Promise<void> {
+async function renew(
+  task: Task,
+  { name, authority, title }: Certificate,
+  cluster: ClusterConfiguration,
+): Promise<void> {
   const messages = {
     renewed: `${title} renewed`,
     missing: `MISSING! ${title}`,
     external: `Detected external ${authority.name}, ${title} can't be renewed`,
   };
-  await task.print(`${messages[renewCertificate(task, name)]}\n`);
+  await task.print(`${messages[renewCertificate(task, name, cluster)]}\n`);
 }
 
 /** The new certificate has the names and purposes of the old one, and a new key. */

@@ -18,7 +18,7 @@ import { pathTo } from '../discovery.ts';
 import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, fieldValidationOf, operationText, VALIDATE_FLAG } from '../dry-run.ts';
 import type { DryRun } from '../dry-run.ts';
 import { addSource, asError, CliError, hasReason, StatusError, usageError } from '../errors.ts';
-import { annotationsOf, str, withValue } from '../object.ts';
+import { annotationsOf, str, withoutResourceVersion, withValue } from '../object.ts';
 import { nameLine, objectPrinter, OBJECT_FORMATS, OUTPUT_FLAGS, reporter } from '../output.ts';
 import { RECORD_FLAG, recorded } from '../record.ts';
 import { filesGiven, fileTargets, throwAll } from '../selection.ts';
@@ -191,7 +191,8 @@ async function createOne(context: Context, target: Target, dryRun: DryRun): Prom
     fieldValidation: fieldValidationOf(context),
   };
   try {
-    return await context.server.json('POST', pathTo(target.resource, target.namespace), { query, body });
+    const path = pathTo(target.resource, target.namespace);
+    return await context.server.json('POST', path, { query, body: withoutResourceVersion(body) });
   } catch (error) {
     throw addSource('creating', target.source, asError(error));
   }

@@ -7,6 +7,7 @@ import { sendRaw } from '../raw.ts';
 import { RECORD_FLAG, recorded } from '../record.ts';
 import { addSource, asError, CliError, usageError } from '../errors.ts';
 import { withLastApplied } from '../apply-object.ts';
+import { withoutResourceVersion } from '../object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { filesGiven, fileTargets, throwAll } from '../selection.ts';
 import { createConfigMap } from './create/config-map.ts';
@@ -105,9 +106,8 @@ async function runCreate(context: Context): Promise<void> {
         fieldManager: context.flags.string('field-manager'),
         fieldValidation,
       };
-      report.print(
-        await context.server.json('POST', pathTo(target.resource, target.namespace), { query, body: object }),
-      );
+      const body = withoutResourceVersion(object);
+      report.print(await context.server.json('POST', pathTo(target.resource, target.namespace), { query, body }));
     } catch (error) {
       errors.push(addSource('creating', target.source, asError(error)));
     }

@@ -8,7 +8,7 @@ import { fieldManagerFlag, FILE_FLAGS, SELECTOR_FLAG } from '../common-flags.ts'
 import { pathTo } from '../discovery.ts';
 import { asError, CliError, ExitError, hasReason, usageError } from '../errors.ts';
 import { logLine } from '../klog.ts';
-import { nameOf, record, str, withoutManagedFields } from '../object.ts';
+import { nameOf, record, str, withoutManagedFields, withoutResourceVersion } from '../object.ts';
 import { filesGiven, select } from '../selection.ts';
 import type { Target } from '../selection.ts';
 import type { Obj } from '../server.ts';
@@ -154,8 +154,10 @@ async function versions(context: Context, target: Target): Promise<[Obj | undefi
     return [live, await server.json('PATCH', path, { query, body: object, contentType })];
   }
   const query = { dryRun: 'All', fieldManager: manager };
-  if (live === undefined)
-    return [undefined, await server.json('POST', pathTo(target.resource, target.namespace), { query, body: object })];
+  if (live === undefined) {
+    const body = withoutResourceVersion(object);
+    return [undefined, await server.json('POST', pathTo(target.resource, target.namespace), { query, body })];
+  }
   const { patch, contentType } = diffPatch(target.resource, object, live);
   if (isEmptyPatch(patch)) return [live, live];
   return [live, await server.json('PATCH', path, { query, body: patch, contentType })];

@@ -6,6 +6,7 @@ import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, fieldValidationOf, operationText, 
 import { addSource, AggregateCliError, asError, CliError, hasReason, usageError } from '../errors.ts';
 import { withLastApplied } from '../apply-object.ts';
 import { sendRaw } from '../raw.ts';
+import { withoutResourceVersion } from '../object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { filesGiven, fileTargets, throwAll } from '../selection.ts';
 import type { Target } from '../selection.ts';
@@ -91,7 +92,10 @@ async function send(context: Context, target: Target, method: 'PUT' | 'POST'): P
     method === 'PUT' ? target.name : '',
     method === 'PUT' ? context.flags.string('subresource') : '',
   );
-  return context.server.json(method, path, { query, body: object });
+  return context.server.json(method, path, {
+    query,
+    body: method === 'POST' ? withoutResourceVersion(object) : object,
+  });
 }
 
 async function removeFirst(context: Context, target: Target): Promise<void> {
