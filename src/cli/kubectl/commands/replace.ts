@@ -6,7 +6,8 @@ import { DRY_RUN_FLAG, dryRunOf, dryRunQuery, fieldValidationOf, operationText, 
 import { addSource, AggregateCliError, asError, CliError, hasReason, usageError } from '../errors.ts';
 import { withLastApplied } from '../apply-object.ts';
 import { sendRaw } from '../raw.ts';
-import { withoutResourceVersion } from '../object.ts';
+import { isBuiltIn } from '../built-in.ts';
+import { str, withoutResourceVersion, withValue } from '../object.ts';
 import { OUTPUT_FLAGS, reporter } from '../output.ts';
 import { filesGiven, fileTargets, throwAll } from '../selection.ts';
 import type { Target } from '../selection.ts';
@@ -92,10 +93,16 @@ async function send(context: Context, target: Target, method: 'PUT' | 'POST'): P
     method === 'PUT' ? target.name : '',
     method === 'PUT' ? context.flags.string('subresource') : '',
   );
-  return context.server.json(method, path, {
-    query,
-    body: method === 'POST' ? withoutResourceVersion(object) : object,
-  });
+  if (method === 'POST') return context.server.json(method, path, { query, body: withoutResourceVersion(object) });
+  const body = isBuiltIn(target.resource) ? object : await withLiveVersion(context, path, object);
+  return context.server.json(method, path, { query, body });
+}
+
+/** Custom resources reject an update without a resourceVersion. Upstream's resource.Helper.Replace fetches it for every kind. */
+async function withLiveVersion(context: Context, path: string, object: Obj): Promise<Obj> {
+  const field = ['metadata', 'resourceVersion'];
+  if (str(object, ...field) !== '') return object;
+  return withValue(object, field, str(await context.server.json('GET', path), ...field));
 }
 
 async function removeFirst(context: Context, target: Target): Promise<void> {
