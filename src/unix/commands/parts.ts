@@ -81,12 +81,15 @@ export const tail: Command = async (task) => {
   };
   const code = await readOperands(task, operands, (text) => task.print(pick(text)));
   const [file] = operands;
-  if ((!flags.has('f') && !flags.has('F')) || file === undefined || code !== 0) return code;
+  // Only -F waits for a file that doesn't exist yet.
+  const follows = flags.has('F') || (flags.has('f') && code === 0);
+  if (!follows || file === undefined) return code;
   if (task.path(file) === '/dev/null') return task.forever();
-  let seen = readFile(task, file).length;
+  const contents = (): string => (task.fs.kind(task.path(file)) === 'file' ? readFile(task, file) : '');
+  let seen = contents().length;
   for (;;) {
     await task.sleep(1_000_000);
-    const text = task.fs.kind(task.path(file)) === 'file' ? readFile(task, file) : '';
+    const text = contents();
     if (text.length < seen) seen = 0;
     await task.print(text.slice(seen));
     seen = text.length;
