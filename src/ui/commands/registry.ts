@@ -11,7 +11,7 @@ export interface CommandContext {
   readonly run: Run;
 }
 
-/** An action of the page. Keys, buttons, menus, the search and the manual's table of keys come from commands. */
+/** An action of the page. Keys, buttons, menus and the search come from commands. */
 export interface Command {
   readonly name: string;
   /** The text of its button or menu entry, if it is not the name. */
