@@ -143,7 +143,13 @@ summary: A lesson of one step.
 machines: controlPlanes=1 workers=1
 ---
 
+~~~file two.yaml
+replicas: 2 # <b>two</b>
+~~~
+
 ## Create them
+
+Read ~two.yaml~.
 
 ~~~predict number
 How many Pods does the Deployment get?
@@ -164,6 +170,8 @@ async function predictInLesson(teacher: Page, laptop: Page, phone: Page): Promis
   await teacher.evaluate((hash) => (location.hash = hash), `${fragmentOf({ text: LESSON })}&placement=in-thread`);
   await lesson.waitFor('predict');
   await button(teacher, 'Ask the class to predict').click();
+  for (const page of [laptop, phone])
+    await expect(page.getByRole('figure', { name: 'two.yaml' })).toContainText('replicas: 2 # <b>two</b>');
   await phone.getByRole('spinbutton').fill('3');
   await button(phone, 'Answer').click();
   await expectSameRun(teacher, laptop);

@@ -2,6 +2,8 @@
 import { isObject } from '../lib/json.ts';
 import type { Micros } from '../sim/env.ts';
 import type { Input, Recording } from '../sim/session.ts';
+import { isCount, MAX_NAME_LENGTH, parseReport, plainText } from './lab.ts';
+import type { Lab, LabReport, LabRoster, PartRequest, RunPart } from './lab.ts';
 
 /** `meta` names the element that tells a page its role. The teacher connects to `leadPath` at the page's own server. */
 export const ClassNames = {
@@ -15,11 +17,18 @@ export type Role = 'teacher' | 'student';
 /** A class of 100, and spare seats for second devices. */
 export const MAX_STUDENTS = 120;
 export const MAX_STUDENT_BYTES = 4 * 1024;
-export const MAX_NAME_LENGTH = 40;
 export const MAX_QUESTION_LENGTH = 2_000;
 export const MAX_OPTIONS = 200;
+export const MAX_MANIFESTS = 3;
+export const MAX_MANIFEST_LENGTH = 8_000;
 /** The relay sends something at least this often, in milliseconds. A longer silence means a dead connection. */
 export const HEARTBEAT = 5_000;
+
+/** `path` is empty for a snippet from the lesson's text. */
+export interface Manifest {
+  readonly path: string;
+  readonly text: string;
+}
 
 /** The fields are those of a lesson's prediction. */
 export interface ClassQuestion {
@@ -33,6 +42,7 @@ export interface ClassQuestion {
   readonly many: boolean;
   /** The order of the options counts. */
   readonly ordered: boolean;
+  readonly manifests?: readonly Manifest[];
 }
 
 /** `when`: seconds. `number`: the number. `which` and `choice`: the ids of options. */
@@ -91,7 +101,11 @@ export type FromTeacher =
   /** Without a question, it closes the open one. */
   | { readonly t: 'ask'; readonly question: ClassQuestion | undefined }
   | { readonly t: 'reveal'; readonly fact: Vote | undefined }
-  | { readonly t: 'lower-hands' };
+  | { readonly t: 'lower-hands' }
+  /** Without a lab, it ends the running one. */
+  | { readonly t: 'lab'; readonly lab: Omit<Lab, 'id'> | undefined }
+  /** A page doesn't have to lead to send this. The response is `student-run` or `problem`. */
+  | { readonly t: 'fetch-run'; readonly seat: number };
 
 export type ToTeacher =
   /** `isLed`: another page leads. */
@@ -100,6 +114,8 @@ export type ToTeacher =
   | { readonly t: 'leading'; readonly held: HeldState | undefined }
   | { readonly t: 'replaced' }
   | { readonly t: 'state'; readonly roster: Roster; readonly poll: Poll | undefined }
+  | { readonly t: 'lab'; readonly lab: LabRoster | undefined }
+  | { readonly t: 'student-run'; readonly lab: Lab; readonly data: string }
   /** The relay has refused a message. */
   | { readonly t: 'problem'; readonly text: string };
 
@@ -108,7 +124,9 @@ export type FromStudent =
   /** The student's copy of the run with this number has reached `at`. */
   | { readonly t: 'here'; readonly run: number; readonly at: Micros; readonly hash: string; readonly isTrying: boolean }
   | { readonly t: 'answer'; readonly poll: number; readonly answer: Vote }
-  | { readonly t: 'hand'; readonly isUp: boolean; readonly name: string };
+  | { readonly t: 'hand'; readonly isUp: boolean; readonly name: string }
+  | { readonly t: 'report'; readonly lab: string; readonly report: LabReport }
+  | ({ readonly t: 'run-part' } & RunPart);
 
 export type Refusal = 'wrong-code' | 'locked' | 'full' | 'replaced' | 'bad-message' | 'too-fast';
 
@@ -118,6 +136,8 @@ export interface StudentState {
   /** This student's own answer. */
   readonly answer: Vote | undefined;
   readonly isHandUp: boolean;
+  /** The part of this student's lab run that the relay is waiting for. */
+  readonly wantedPart?: PartRequest | undefined;
 }
 
 export type ToStudent =
@@ -131,6 +151,8 @@ export type ToStudent =
   | { readonly t: 'inputs'; readonly inputs: readonly Input[] }
   | { readonly t: 'clock'; readonly clock: Clock }
   | { readonly t: 'look'; readonly look: Look | undefined }
+  /** Without a lab, it says that none is running. */
+  | { readonly t: 'lab'; readonly lab: Lab | undefined }
   | { readonly t: 'heartbeat' };
 
 /** A student offers one of these beside the protocol's name, as `KIND.VALUE`. So it is in no address. */
@@ -148,22 +170,21 @@ export function parseObject(text: string): Readonly<Record<string, unknown>> | u
   }
 }
 
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
 const isHash = (value: unknown): value is string => typeof value === 'string' && /^[0-9a-f]{0,64}$/.test(value);
 const isText = (value: unknown, most: number): value is string => typeof value === 'string' && value.length <= most;
 
 export function parseFromStudent(text: string): FromStudent | undefined {
-  const { t, run, at, hash, isTrying, poll, answer, isUp, name } = parseObject(text) ?? {};
+  const message = parseObject(text) ?? {};
+  const { t, run, at, hash, isTrying, poll, answer, isUp, name, lab, request, part, parts, data } = message;
   if (t === 'here' && isCount(run) && isCount(at) && isHash(hash))
     return { t, run, at, hash, isTrying: isTrying === true };
   if (t === 'answer' && isCount(poll) && isAnswer(answer)) return { t, poll, answer };
-  if (t === 'hand' && typeof isUp === 'boolean' && typeof name === 'string') return { t, isUp, name: plainName(name) };
-  return undefined;
-}
-
-/** Control characters and marks of direction could disturb the text around a name. */
-function plainName(name: string): string {
-  return [...name.replace(/[\p{Cc}\p{Bidi_Control}]/gu, '').trim()].slice(0, MAX_NAME_LENGTH).join('');
+  if (t === 'hand' && typeof isUp === 'boolean' && typeof name === 'string')
+    return { t, isUp, name: plainText(name, MAX_NAME_LENGTH) };
+  if (t === 'run-part' && isCount(request) && isCount(part) && isCount(parts) && typeof data === 'string')
+    return { t, request, part, parts, data };
+  const report = parseReport(message['report']);
+  return t === 'report' && typeof lab === 'string' && report !== undefined ? { t, lab, report } : undefined;
 }
 
 export function isAnswer(value: unknown): value is Vote {
@@ -179,7 +200,7 @@ export function parseClock(value: unknown): Clock | undefined {
 
 export function parseQuestion(value: unknown): ClassQuestion | undefined {
   if (!isObject(value)) return undefined;
-  const { id, kind, text, options: given, many, ordered } = value;
+  const { id, kind, text, options: given, many, ordered, manifests = [] } = value;
   if (kind !== 'when' && kind !== 'which' && kind !== 'number' && kind !== 'choice') return undefined;
   if (!isText(id, MAX_QUESTION_LENGTH) || !isText(text, MAX_QUESTION_LENGTH)) return undefined;
   if (!Array.isArray(given) || given.length > MAX_OPTIONS) return undefined;
@@ -189,5 +210,17 @@ export function parseQuestion(value: unknown): ClassQuestion | undefined {
       : [],
   );
   if (options.length < given.length) return undefined;
-  return { id, kind, text, options, many: many === true, ordered: ordered === true };
+  if (!Array.isArray(manifests) || manifests.length > MAX_MANIFESTS || !manifests.every(isManifest)) return undefined;
+  return {
+    id,
+    kind,
+    text,
+    options,
+    many: many === true,
+    ordered: ordered === true,
+    ...(manifests.length > 0 && { manifests }),
+  };
 }
+
+const isManifest = (value: unknown): value is Manifest =>
+  isObject(value) && isText(value['path'], MAX_QUESTION_LENGTH) && isText(value['text'], MAX_MANIFEST_LENGTH);

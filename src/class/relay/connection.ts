@@ -16,6 +16,7 @@ export interface Latest {
   readonly state: string;
   readonly look: string;
   readonly run: HeldRun | undefined;
+  readonly lab?: Buffer | undefined;
 }
 
 type Outlet = Pick<WebSocket, 'readyState' | 'OPEN' | 'bufferedAmount' | 'send'>;
@@ -34,6 +35,7 @@ export class Connection<Socket extends Outlet = WebSocket> {
   #state = '';
   #look = '';
   #run: HeldRun | undefined;
+  #lab: Buffer | undefined;
   #nextMessage = 0;
   #clock: Buffer | undefined;
   #sentAt: number;
@@ -66,7 +68,8 @@ export class Connection<Socket extends Outlet = WebSocket> {
     }
   }
 
-  #next({ state, look, run }: Latest): Buffer | string | undefined {
+  #next({ state, look, run, lab }: Latest): Buffer | string | undefined {
+    if (lab !== this.#lab) return (this.#lab = lab);
     if (state !== this.#state) return (this.#state = state);
     if (!this.follows || run === undefined) return undefined;
     if (run !== this.#run) this.#nextMessage = 0;

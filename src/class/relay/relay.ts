@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import {
   isAnswer,
@@ -9,12 +10,16 @@ import {
   type ToTeacher,
 } from '../protocol.ts';
 import { isObject } from '../../lib/json.ts';
+import { parseLab } from '../lab.ts';
 import { Ballot } from './ballot.ts';
+import { HeldLab } from './held-lab.ts';
 import { HeldRun } from './held-run.ts';
 import { Students, type Lecture } from './students.ts';
 
 /** Milliseconds between two updates of the teacher's figures, and of students whose network was full. */
 const UPDATE_INTERVAL = 100;
+/** The lab's roster is larger and its times always change, so it goes out less often. */
+const ROSTER_INTERVAL = 400;
 const MAX_LOOK_LENGTH = 8 * 1024;
 
 const lookText = (look: unknown): string =>
@@ -26,6 +31,10 @@ export class Relay {
   readonly invitation: Invitation;
   readonly #lecture: Lecture = { run: undefined, ballot: undefined, look: lookText(undefined), hasTeacher: false };
   readonly #timer = setInterval(() => this.#update(), UPDATE_INTERVAL).unref();
+  readonly #rosterTimer = setInterval(
+    () => this.#lecture.lab && this.#teacher?.bufferedAmount === 0 && this.#sendRoster(),
+    ROSTER_INTERVAL,
+  ).unref();
   #teacher: WebSocket | undefined;
   /** The teacher's steps continue the held run. After a refused message, they would leave a gap. */
   #takesSteps = false;
@@ -50,9 +59,10 @@ export class Relay {
       const message = parseObject(String(data)) ?? {};
       try {
         if (message['t'] === 'lead') this.#setTeacher(socket);
+        else if (message['t'] === 'fetch-run') this.#fetchRun(socket, Number(message['seat']));
         else if (socket === this.#teacher) this.#obey(message);
       } catch (error) {
-        tell(socket, { t: 'problem', text: error instanceof Error ? error.message : String(error) });
+        tellProblem(socket, error);
       }
       this.students.update();
     });
@@ -61,6 +71,7 @@ export class Relay {
 
   close(): void {
     clearInterval(this.#timer);
+    clearInterval(this.#rosterTimer);
   }
 
   #setTeacher(socket: WebSocket | undefined): void {
@@ -70,9 +81,30 @@ export class Relay {
     this.#takesSteps = false;
     this.#told = '';
     if (socket !== undefined) tell(socket, { t: 'leading', held: this.#lecture.run?.state() });
+    this.#sendRoster();
   }
 
-  #obey({ t, recording, inputs, clock, look, question, fact }: Readonly<Record<string, unknown>>): void {
+  #sendRoster(): void {
+    if (this.#teacher !== undefined) tell(this.#teacher, { t: 'lab', lab: this.students.labRoster() });
+  }
+
+  #fetchRun(socket: WebSocket, seat: number): void {
+    const held = valid(this.#lecture.lab, 'No lab is running.');
+    held.fetchRun(seat).then(
+      (data) => tell(socket, { t: 'student-run', lab: held.lab, data }),
+      (error: unknown) => tellProblem(socket, error),
+    );
+  }
+
+  #setLab(given: unknown): void {
+    const lab =
+      given === undefined ? undefined : valid(parseLab(given, randomUUID()), 'The lab is invalid or too large.');
+    this.#lecture.lab?.end();
+    this.#lecture.lab = lab && new HeldLab(lab, performance.now());
+    this.#sendRoster();
+  }
+
+  #obey({ t, recording, inputs, clock, look, question, fact, lab }: Readonly<Record<string, unknown>>): void {
     const lecture = this.#lecture;
     switch (t) {
       case 'run':
@@ -99,6 +131,8 @@ export class Relay {
         return lecture.ballot?.reveal(isAnswer(fact) ? fact : undefined);
       case 'lower-hands':
         return this.students.lowerHands();
+      case 'lab':
+        return this.#setLab(lab);
       default:
         throw new Error('The server does not recognize this message. Reload the page.');
     }
@@ -118,6 +152,10 @@ export class Relay {
 function valid<T>(value: T | undefined, problem: string): T {
   if (value === undefined) throw new Error(problem);
   return value;
+}
+
+function tellProblem(socket: WebSocket, error: unknown): void {
+  tell(socket, { t: 'problem', text: error instanceof Error ? error.message : String(error) });
 }
 
 function tell(socket: WebSocket, message: ToTeacher): void {

@@ -7,13 +7,16 @@ import {
   type Roster,
   type ToStudent,
 } from '../protocol.ts';
+import type { LabRoster } from '../lab.ts';
 import { Admission, newTicket, type CodeCheck } from './admission.ts';
 import type { Ballot } from './ballot.ts';
 import { Connection, refuse } from './connection.ts';
-import type { HeldRun } from './held-run.ts';
+import type { HeldLab } from './held-lab.ts';
+import { encode, type HeldRun } from './held-run.ts';
 
 /** The relay remembers so many students, also absent ones. */
 const MAX_TICKETS = 1_000;
+const NO_LAB = encode({ t: 'lab', lab: undefined });
 
 /** The teacher's part of the class. */
 export interface Lecture {
@@ -22,6 +25,7 @@ export interface Lecture {
   /** The encoded message `look`. */
   look: string;
   hasTeacher: boolean;
+  lab?: HeldLab | undefined;
 }
 
 /** A new connection. `credential` is `KIND.VALUE`. */
@@ -33,6 +37,7 @@ export interface Arrival {
 
 interface Student {
   readonly ticket: string;
+  readonly seat: number;
   here: Extract<FromStudent, { t: 'here' }> | undefined;
   differs: boolean;
 }
@@ -45,6 +50,7 @@ export class Students {
   readonly #present = new Map<Student, Connection>();
   /** Raised hands with their names, oldest first. */
   readonly #hands = new Map<Student, string>();
+  #seats = 0;
 
   constructor(lecture: Lecture) {
     this.#lecture = lecture;
@@ -80,6 +86,7 @@ export class Students {
 
   /** Sends each student what has changed. */
   update(): void {
+    this.#lecture.lab?.tick(performance.now(), new Set([...this.#present.keys()].map(({ seat }) => seat)));
     for (const [student, connection] of this.#present) this.#update(student, connection);
   }
 
@@ -101,6 +108,15 @@ export class Students {
     return { here: this.#present.size, ...counts, answered: ballot?.size ?? 0, hands };
   }
 
+  labRoster(): LabRoster | undefined {
+    const { lab } = this.#lecture;
+    if (lab === undefined) return undefined;
+    const rows = [...this.#all.values()].flatMap(
+      (student) => lab.rowOf(student.seat, this.#present.has(student), this.#hands.get(student)) ?? [],
+    );
+    return { title: lab.lab.title, rows };
+  }
+
   /** An unknown ticket is no wrong try: after a restart, a whole class brings such tickets. */
   #check(kind: string | undefined, value: string, address: string): CodeCheck {
     if (kind === 'code') return this.admission.checkCode(value, address, performance.now());
@@ -114,8 +130,9 @@ export class Students {
       this.#all.delete(absent.ticket);
       this.#hands.delete(absent);
       this.#lecture.ballot?.withdraw(absent.ticket);
+      this.#lecture.lab?.forget(absent.seat);
     }
-    const student: Student = { ticket: newTicket(), here: undefined, differs: false };
+    const student: Student = { ticket: newTicket(), seat: ++this.#seats, here: undefined, differs: false };
     this.#all.set(student.ticket, student);
     return student;
   }
@@ -127,7 +144,7 @@ export class Students {
   }
 
   #hear(student: Student, message: FromStudent | undefined): void {
-    const { run, ballot } = this.#lecture;
+    const { run, ballot, lab } = this.#lecture;
     switch (message?.t) {
       case undefined:
         return this.#dismiss(student, 'bad-message');
@@ -140,6 +157,11 @@ export class Students {
       case 'answer':
         if (message.poll === ballot?.poll.number) ballot.vote(student.ticket, message.answer);
         return;
+      case 'report':
+        if (message.lab === lab?.lab.id) lab.report(student.seat, message.report);
+        return;
+      case 'run-part':
+        return lab?.transfers.get(student.seat)?.receive(message);
       case 'hand':
         if (message.isUp) this.#hands.set(student, message.name);
         else this.#hands.delete(student);
@@ -147,14 +169,15 @@ export class Students {
   }
 
   #update(student: Student, connection: Connection): void {
-    const { run, ballot, look, hasTeacher } = this.#lecture;
+    const { run, ballot, look, hasTeacher, lab } = this.#lecture;
     const state: ToStudent = {
       t: 'state',
       hasTeacher,
       poll: ballot?.poll,
       answer: ballot?.answerOf(student.ticket),
       isHandUp: this.#hands.has(student),
+      wantedPart: lab?.transfers.get(student.seat)?.wanted,
     };
-    connection.update({ state: JSON.stringify(state), look, run }, performance.now());
+    connection.update({ state: JSON.stringify(state), look, run, lab: lab?.message ?? NO_LAB }, performance.now());
   }
 }

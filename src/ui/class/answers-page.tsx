@@ -5,6 +5,7 @@ import { useState, type ReactNode } from 'react';
 import { renderPage } from '../widgets/render-page.tsx';
 import { startTheme } from '../base/theme.ts';
 import css from './class.module.css';
+import { Manifests } from './counts.tsx';
 import { namesRun, StudentLink, useStudent } from './student-link.ts';
 import { Hand, LinkStatus, ServerLink, StudentPoll } from './student-parts.tsx';
 import { WorkSection } from './work-list.tsx';
@@ -15,6 +16,7 @@ const goesOn = location.hash !== '#answers' && matchMedia('(width >= 48rem) and 
 
 function AnswersPage(): ReactNode {
   const [hasJoined, poll] = [useStudent((student) => student.hasJoined), useStudent((student) => student.poll)];
+  const lab = useStudent((student) => student.lab);
   return (
     <main className={css.page}>
       <h1>Kubarium class</h1>
@@ -24,9 +26,11 @@ function AnswersPage(): ReactNode {
       {hasJoined ? (
         <>
           <WorkSection />
+          {lab && <ServerLink href={link.clusterAddress()}>{`Go to the lab: ${lab.title}`}</ServerLink>}
           {poll !== undefined && (
             <section className={css.poll} aria-label="Question">
               <StudentPoll key={poll.number} link={link} poll={poll} />
+              <Manifests poll={poll} />
             </section>
           )}
           <footer>

@@ -15,6 +15,15 @@ export function QuestionText({ poll }: { readonly poll: Poll }): ReactNode {
   );
 }
 
+export function Manifests({ poll }: { readonly poll: Poll }): ReactNode {
+  return poll.question.manifests?.map(({ path, text }, index) => (
+    <figure key={index} className={css.manifest} translate="no">
+      {path !== '' && <figcaption>{path}</figcaption>}
+      <pre tabIndex={0}>{text}</pre>
+    </figure>
+  ));
+}
+
 export const answerText = ({ question }: Poll, answer: Vote): string => guessText(question, answer).replaceAll('`', '');
 
 /** The revealed counts as bars, and the run's answer if it is known. */

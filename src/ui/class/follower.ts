@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import type { Clock, FromStudent, Look, ToStudent } from '../../class/protocol.ts';
 import { SECOND } from '../../sim/env.ts';
+import { usePlayer } from '../lessons/player.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import type { Page } from '../session/page.ts';
 import { canContinue, received, type ClassRun } from './class-run.ts';
@@ -56,6 +57,7 @@ export class Follower {
   }
 
   back(): void {
+    usePlayer.getState().player?.keepPlace();
     if (this.#copy?.isClosed === false) branchesOf(this.#page).show('A');
     else this.#setTrying(false);
   }
@@ -63,7 +65,9 @@ export class Follower {
   #setTrying(isTrying: boolean): void {
     if (isTrying === useFollowing.getState().isTrying) return;
     useFollowing.setState({ isTrying });
-    showVeil(isTrying ? undefined : this.#look);
+    if (!isTrying) showVeil(this.#look);
+    // A lesson that is opening has already set its own veil.
+    else if (usePlayer.getState().player === undefined) showVeil(undefined);
     this.#isLookShown = false;
     // The page must first finish its change of the run.
     queueMicrotask(() => void this.#drive());

@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import type { Poll } from '../../class/protocol.ts';
 import css from './class.module.css';
+import { Manifests } from './counts.tsx';
 
 /** The open question. It takes room from the page, so a button hides it until the next question or the counts come. */
 export function PollCard({ poll, children }: { readonly poll: Poll; readonly children: ReactNode }): ReactNode {
@@ -15,6 +16,7 @@ export function PollCard({ poll, children }: { readonly poll: Poll; readonly chi
       {!isHidden && (
         <section className={css.card} aria-label="Question" data-poll>
           {children}
+          <Manifests poll={poll} />
         </section>
       )}
     </>

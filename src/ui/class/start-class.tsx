@@ -4,6 +4,8 @@ import { Boundary, inCard } from '../widgets/boundary.tsx';
 import { useAutosave } from '../session/autosave.ts';
 import type { Page } from '../session/page.ts';
 import { Follower, useFollowing } from './follower.ts';
+import { COPY_ADDRESS, CopyBar, openCopyAddress } from './lab/copy-bar.tsx';
+import { attendLabs } from './lab/participant.ts';
 import { lead } from './lead.ts';
 import { restoreRun } from './restore-run.ts';
 import { StudentBar } from './student-bar.tsx';
@@ -16,6 +18,10 @@ export async function startClass(page: Page, role: string, openAddress: () => Pr
   if (role === 'student') return startStudent(page, openAddress);
   // An offline copy of the page has no secret.
   if (page.offer === undefined) return openAddress();
+  if (location.hash.startsWith(COPY_ADDRESS)) {
+    showBar(<CopyBar />);
+    return openCopyAddress(page, page.offer.secret);
+  }
   const link = new TeacherLink(page.offer.secret);
   showBar(<TeacherBar link={link} />);
   const held = await link.greeted;
@@ -37,6 +43,7 @@ function isNewAddress(): boolean {
 function startStudent(page: Page, openAddress: () => Promise<void>): void {
   const follower: Follower = new Follower(page, (message) => link.send(message));
   const link = new StudentLink((message) => follower.hear(message));
+  attendLabs(page, link);
   const isOwn = namesRun(location.hash);
   useFollowing.setState({ isTrying: isOwn });
   // A run of the student's own needs no code, and it outlasts the class.

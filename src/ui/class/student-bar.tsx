@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
 import css from './class.module.css';
 import { useFollowing, type Follower, type Following } from './follower.ts';
+import { useParticipation } from './lab/participant.ts';
+import { StudentLab } from './lab/student-lab.tsx';
 import { PollCard } from './poll-card.tsx';
 import { useStudent } from './student-link.ts';
 import { Hand, LinkStatus, ServerLink, StudentPoll, type LinkProps } from './student-parts.tsx';
@@ -13,18 +15,25 @@ const STANDING: Readonly<Record<Following['standing'], string>> = {
   differs: "Your cluster differs from the teacher's. Reload this page.",
 };
 
+const LAB_STANDING = {
+  lab: "You're in the lab.",
+  earlier: "This run began outside the lab, so it isn't shared.",
+  other: undefined,
+};
+
 export function StudentBar({ link, follower }: LinkProps & { readonly follower: Follower }): ReactNode {
   const { standing, isTrying } = useFollowing();
   const poll = useStudent((student) => student.poll);
   const isOutside = useStudent((student) => student.link === 'outside');
+  const { participant, showing = 'other' } = useParticipation();
   const own = isOutside ? 'This is your own cluster.' : 'This is your own cluster. The class is continuing.';
   return (
     <section className={css.bar} aria-label="Class">
       <LinkStatus link={link}>
-        <b>{isTrying ? own : STANDING[standing]}</b>
+        <b>{LAB_STANDING[showing] ?? (isTrying ? own : STANDING[standing])}</b>
       </LinkStatus>
       {isTrying ? (
-        <button type="button" className={css.main} onClick={() => follower.back()}>
+        <button type="button" className={participant ? css.button : css.main} onClick={() => follower.back()}>
           {isOutside ? 'Join the class' : 'Back to the class'}
         </button>
       ) : (
@@ -32,6 +41,7 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
           Try it yourself
         </button>
       )}
+      {participant && <StudentLab key={participant.lab.id} participant={participant} />}
       <span className={css.fill} />
       {!isOutside && <ServerLink href="./#answers">Questions only</ServerLink>}
       {!isOutside && <Hand link={link} />}

@@ -8,6 +8,7 @@ import {
   type StudentState,
   type ToStudent,
 } from '../../class/protocol.ts';
+import type { Lab } from '../../class/lab.ts';
 import { recall, remember } from '../base/remembered.ts';
 
 const TICKET = 'class-ticket';
@@ -22,6 +23,7 @@ export interface Student extends StudentState {
   /** The student has a ticket that the relay knew. */
   readonly hasJoined: boolean;
   readonly refusal?: Refusal | undefined;
+  readonly lab?: Lab | undefined;
 }
 
 export const useStudent = create<Student>()(() => ({
@@ -78,7 +80,7 @@ export class StudentLink {
   connect(): void {
     this.#drop();
     const [credential] = this.#credentials;
-    if (credential === undefined) return useStudent.setState({ link: 'outside', hasJoined: false });
+    if (credential === undefined) return useStudent.setState({ link: 'outside', hasJoined: false, lab: undefined });
     const url = `ws://${location.host}${ClassNames.path}${this.#follow === undefined ? '' : '?follow'}`;
     const socket = new WebSocket(url, [ClassNames.protocol, `${credential.kind}.${credential.value}`]);
     this.#socket = socket;
@@ -99,11 +101,12 @@ export class StudentLink {
     if (message.t === 'welcome') {
       this.#credentials = [{ kind: 'ticket', value: message.ticket }];
       remember(TICKET, message.ticket);
-      return useStudent.setState({ link: 'in', hasJoined: true, refusal: undefined });
+      return useStudent.setState({ link: 'in', hasJoined: true, refusal: undefined, wantedPart: undefined });
     }
+    if (message.t === 'lab') return useStudent.setState({ lab: message.lab });
     if (message.t !== 'state') return this.#follow?.(message);
-    const { hasTeacher, poll, answer, isHandUp } = message;
-    useStudent.setState({ hasTeacher, poll, answer, isHandUp });
+    const { hasTeacher, poll, answer, isHandUp, wantedPart } = message;
+    useStudent.setState({ hasTeacher, poll, answer, isHandUp, wantedPart });
   }
 
   #refused(refusal: Refusal, wait = SLOW_RETRY): void {

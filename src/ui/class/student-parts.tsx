@@ -1,6 +1,8 @@
 // The parts that the light page and the page with the cluster share.
 import { useState, type ReactNode } from 'react';
-import { MAX_NAME_LENGTH, type Poll } from '../../class/protocol.ts';
+import { create } from 'zustand';
+import { MAX_NAME_LENGTH } from '../../class/lab.ts';
+import type { Poll } from '../../class/protocol.ts';
 import { recall, remember } from '../base/remembered.ts';
 import { PredictionInput } from '../lessons/prediction-input.tsx';
 import css from './class.module.css';
@@ -52,17 +54,23 @@ export function StudentPoll({ link, poll }: LinkProps & { readonly poll: Poll })
 
 const NAME = 'class-name';
 
-/** The teacher gets the name only with a raised hand. */
+/** The teacher gets the name only with a raised hand, or when the student joins a lab. */
+export const useName = create<string>()(() => recall(NAME) ?? '');
+
+export function setName(name: string): void {
+  useName.setState(name);
+  remember(NAME, name);
+}
+
 export function Hand({ link }: LinkProps): ReactNode {
   const isUp = useStudent((student) => student.isHandUp);
   const isOnline = useStudent((student) => student.link === 'in');
-  const [name, setName] = useState(recall(NAME) ?? '');
+  const name = useName();
   return (
     <form
       className={css.hand}
       onSubmit={(event) => {
         event.preventDefault();
-        remember(NAME, name);
         link.send({ t: 'hand', isUp: !isUp, name });
       }}
     >

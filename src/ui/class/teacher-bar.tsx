@@ -1,12 +1,15 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import type { ClassQuestion, Poll, Roster } from '../../class/protocol.ts';
-import { recall, remember } from '../base/remembered.ts';
+import { usePlayer } from '../lessons/player.ts';
 import { usePresentQuestion } from '../lessons/present-question.ts';
+import { idOf } from '../lessons/reports.ts';
 import css from './class.module.css';
 import { Counts, QuestionText } from './counts.tsx';
+import { TeacherLab } from './lab/teacher-lab.tsx';
+import { manifestsOf } from './manifests.ts';
 import { PollCard } from './poll-card.tsx';
 import { AskDialog, InvitationDialog } from './teacher-dialogs.tsx';
-import { useTeacher, type TeacherLink } from './teacher-link.ts';
+import { toggleNames, useTeacher, type TeacherLink } from './teacher-link.ts';
 
 interface Props {
   readonly link: TeacherLink;
@@ -65,13 +68,14 @@ export function TeacherBar({ link }: Props): ReactNode {
         Share my view
       </label>
       {prediction !== undefined && prediction.id !== poll?.question.id && (
-        <button type="button" className={css.main} onClick={() => ask(prediction)}>
+        <button type="button" className={css.main} onClick={() => ask(withManifests(prediction))}>
           Ask the class to predict
         </button>
       )}
       <button type="button" className={css.button} onClick={() => setDialog('ask')}>
         Ask a question
       </button>
+      <TeacherLab link={link} />
       {poll !== undefined && roster !== undefined && <TeacherPoll link={link} poll={poll} roster={roster} />}
       {dialog === 'invitation' && <InvitationDialog invitation={invitation} close={close} />}
       {dialog === 'ask' && <AskDialog ask={ask} close={close} />}
@@ -88,15 +92,23 @@ function rosterText({ here, behind, differs, trying }: Roster): string {
   return [`${here} here`, ...parts.filter(([count]) => count > 0).map((part) => part.join(' '))].join(' · ');
 }
 
-const HIDES_NAMES = 'class-hides-names';
+/** Students see neither the teacher's lesson nor the editor. */
+function withManifests(question: ClassQuestion): ClassQuestion {
+  const { opening, home } = usePlayer.getState().player ?? {};
+  if (opening === undefined || home === undefined) return question;
+  const predictions = opening.lesson.steps.flatMap((step) => step.predictions);
+  const prediction = predictions.find(({ name }) => question.id === `${idOf(opening)}/${name}`);
+  if (prediction === undefined) return question;
+  const { files, drafts } = home.run.work.state.getState();
+  return {
+    ...question,
+    manifests: manifestsOf(opening.lesson, prediction, new Map([...files, ...drafts]), home.judge.fill),
+  };
+}
 
 function Hands({ link, hands }: Props & { readonly hands: readonly string[] }): ReactNode {
-  const [hides, setHides] = useState(recall(HIDES_NAMES) === 'true');
+  const hides = useTeacher((teacher) => teacher.hidesNames);
   const names = hands.filter((name) => name !== '').join(', ');
-  const toggle = (): void => {
-    remember(HIDES_NAMES, String(!hides));
-    setHides(!hides);
-  };
   return (
     <>
       <p role="status" className={css.hands}>
@@ -104,7 +116,7 @@ function Hands({ link, hands }: Props & { readonly hands: readonly string[] }): 
         {names !== '' && !hides && <bdi translate="no">: {names}</bdi>}
       </p>
       {names !== '' && (
-        <button type="button" className={css.button} onClick={toggle}>
+        <button type="button" className={css.button} onClick={toggleNames}>
           {hides ? 'Show names' : 'Hide names'}
         </button>
       )}

@@ -1,28 +1,10 @@
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { encode } from 'uqr';
 import { MAX_QUESTION_LENGTH, type ClassQuestion, type Invitation } from '../../class/protocol.ts';
 import css from './class.module.css';
 import { MAX_ROWS } from './count-rows.ts';
+import { Dialog } from './dialog.tsx';
 import { useTeacher } from './teacher-link.ts';
-
-interface DialogProps {
-  readonly title: string;
-  readonly className: string | undefined;
-  readonly close: () => void;
-  readonly children: ReactNode;
-}
-
-/** The page's other dialogs belong to a run. A class outlasts its runs. */
-function Dialog({ title, className, close, children }: DialogProps): ReactNode {
-  const element = useRef<HTMLDialogElement>(null);
-  useEffect(() => element.current?.showModal(), []);
-  return (
-    <dialog ref={element} className={className} aria-label={title} onClose={close}>
-      <h2>{title}</h2>
-      {children}
-    </dialog>
-  );
-}
 
 /** For the projector. */
 export function InvitationDialog({

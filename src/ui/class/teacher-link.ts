@@ -9,11 +9,14 @@ import {
   type Roster,
   type ToTeacher,
 } from '../../class/protocol.ts';
+import type { LabRoster } from '../../class/lab.ts';
+import { recall, remember } from '../base/remembered.ts';
 
 /** This key in sessionStorage says that the tab has led the class before a reload. */
 const HAS_LED = 'kubarium.leads';
 /** Milliseconds between two tries to connect. */
 const RETRY = 2_000;
+const HIDES_NAMES = 'class-hides-names';
 
 export interface Teacher {
   /** `waiting`: another page leads. */
@@ -24,9 +27,24 @@ export interface Teacher {
   readonly problem?: string | undefined;
   /** "Follow my eyes" */
   readonly sharesView: boolean;
+  readonly hidesNames: boolean;
+  readonly lab?: LabRoster | undefined;
 }
 
-export const useTeacher = create<Teacher>()(() => ({ link: 'connecting', sharesView: false }));
+export const useTeacher = create<Teacher>()(() => ({
+  link: 'connecting',
+  sharesView: false,
+  hidesNames: recall(HIDES_NAMES) === 'true',
+}));
+
+export function toggleNames(): void {
+  const hidesNames = !useTeacher.getState().hidesNames;
+  remember(HIDES_NAMES, String(hidesNames));
+  useTeacher.setState({ hidesNames });
+}
+
+export const connectToRelay = (secret: string): WebSocket =>
+  new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [GatewayNames.protocol, secret]);
 
 /** The connection of the teacher's page to the relay. The first page leads, and a later one waits until its user takes over. */
 export class TeacherLink {
@@ -47,7 +65,7 @@ export class TeacherLink {
   }
 
   #connect(): void {
-    const socket = new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [GatewayNames.protocol, this.#secret]);
+    const socket = connectToRelay(this.#secret);
     this.#socket = socket;
     socket.onmessage = ({ data }) => this.#hear(JSON.parse(data));
     socket.onclose = () => {
@@ -74,6 +92,8 @@ export class TeacherLink {
         return useTeacher.setState({ link: 'waiting', poll: undefined });
       case 'state':
         return useTeacher.setState({ roster: message.roster, poll: message.poll });
+      case 'lab':
+        return useTeacher.setState({ lab: message.lab });
       case 'problem':
         return useTeacher.setState({ problem: message.text });
     }

@@ -1,0 +1,59 @@
+import type { LabProgress } from '../../../class/lab.ts';
+import { RECENT_COMMANDS } from '../../../class/triage.ts';
+import { goalsOf } from '../../../course/goals.ts';
+import type { Judge } from '../../../course/judge.ts';
+import type { Step } from '../../../course/lesson.ts';
+import type { Help } from '../../lessons/place.ts';
+import type { Position } from '../../lessons/position.ts';
+
+const INTERRUPTED = 130;
+
+export type HelpCounts = Pick<LabProgress, 'hints' | 'solutions'>;
+type StepProgress = Omit<LabProgress, 'item' | 'items' | keyof HelpCounts>;
+type Command = Pick<Judge['facts']['commands'][number], 'line' | 'status' | 'output'>;
+
+export const countHelp = ({ hints, shown }: Help): HelpCounts => ({
+  hints: Object.values(hints).reduce((sum, count) => sum + count, 0),
+  solutions: shown.length,
+});
+
+const countSteps = (steps: readonly Step[]): number =>
+  steps.reduce((sum, { goal }) => sum + (goal?.isLadder ? goal.requires.length : 1), 0);
+
+/** Describes the step that the student is looking at. */
+export function stepProgress(judge: Judge, { index, step, stage, open }: Position): StepProgress {
+  const { lesson, results, facts } = judge;
+  const goals = stage === 'act' ? goalsOf(judge) : [];
+  const isLadder = step.goal?.isLadder === true;
+  const missed = isLadder ? undefined : goals.find(({ mark }) => mark === 'missed');
+  const unmet = missed ?? goals.find(({ mark }) => mark !== 'met');
+  const rung = isLadder ? unmet : undefined;
+  const since = stage === 'reveal' ? Infinity : (results[index]?.since ?? Infinity);
+  const question = open && `Answer: ${judge.fill(open.question)}`;
+  return {
+    step: countSteps(lesson.steps.slice(0, index)) + (rung ? goals.indexOf(rung) + 1 : countSteps([step])),
+    steps: countSteps(lesson.steps),
+    title: withoutMarkdown(rung?.words ?? (judge.fill(step.title) || lesson.title)),
+    goal: withoutMarkdown(question ?? rung?.note ?? (unmet ? `${unmet.words} ${unmet.note}` : '')),
+    ...lastError(facts.commands.filter(({ at }) => at >= since)),
+  };
+}
+
+const withoutMarkdown = (text: string): string =>
+  text.replace(/\\([!-/:-@[-`{-~])|\[([^[\]]*)\]\([^()]*\)|`|\*\*/g, '$1$2');
+
+/** Ctrl-C isn't an error, and neither is a silent failure such as `grep` without a match. */
+export function lastError(commands: readonly Command[]): Pick<LabProgress, 'command' | 'error' | 'failures'> {
+  const hasFailed = ({ status, output }: Command): boolean =>
+    status !== 0 && status !== INTERRUPTED && output.trim() !== '';
+  const { line = '', output = '' } = commands.findLast(hasFailed) ?? {};
+  const lines = output
+    .replace(/\p{Cc}\[[\d;]*[a-z]/giu, '')
+    .trim()
+    .split('\n');
+  // The terminal merges stdout and stderr, and advice often follows the error itself.
+  const start = lines.findIndex((text) => /^error\b|\[ERROR|is invalid|not found/i.test(text));
+  const [first = '', detail = ''] = lines.slice(start);
+  const error = first.trim().endsWith(':') ? `${first.trim()} ${detail}` : first;
+  return { command: line, error, failures: commands.slice(-RECENT_COMMANDS).filter(hasFailed).length };
+}
