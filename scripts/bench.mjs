@@ -10,6 +10,7 @@ import { crowd } from './bench/crowd.mjs';
 import { drill } from './bench/drill.mjs';
 import { gateway, etcd, etcdPuts } from './bench/gateway.mjs';
 import { helm } from './bench/helm.mjs';
+import { lab } from './bench/lab.mjs';
 import { memory } from './bench/memory.mjs';
 import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs';
 import { visits } from './bench/visits.mjs';
@@ -34,6 +35,7 @@ const parts = {
   'most-nodes': { measure: kernel('most-nodes'), once: true },
   'most-pods': { measure: kernel('most-pods'), once: true },
   helm: { measure: helm },
+  lab: { measure: lab },
   door: { measure: gateway, beside: etcd },
   boot: { measure: page(boot) },
   start: { measure: page(start) },

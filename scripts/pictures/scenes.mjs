@@ -1,4 +1,6 @@
 // Each scene opens one cluster, and takes the pictures that it can give.
+import { Studio } from './studio.mjs';
+
 const SMALL = 'controlPlanes=1&workers=2';
 
 const centreOf = ({ x, y, width, height }) => [x + width / 2, y + height / 2];
@@ -179,6 +181,45 @@ async function poll(studio) {
   await studio.picture('class');
 }
 
+const DRAFT = 'kubectl create deployment shop --image=nginx:1.27 --dry-run=client -o yaml > shop.yaml';
+/** What each student types. */
+const LAB_WORK = [
+  [DRAFT],
+  ['kubectl create deployment shop', 'kubectl get pod shop', 'kubectl get deployment shop'],
+  ['kubectl get deployment web'],
+];
+
+async function lab(studio) {
+  const { page } = studio;
+  await page.setViewportSize({ width: 1280, height: 480 });
+  await studio.open('lesson=first-deployment');
+  await studio.pass(1);
+  await studio.press(/^Invite/);
+  const [address, code] = await page.locator('dialog dd').allTextContents();
+  await page.keyboard.press('Escape');
+  await studio.press('Start a lab');
+  await studio.press('Start');
+  const students = [];
+  for (const lines of LAB_WORK) {
+    const student = new Studio(await page.context().browser().newPage({ serviceWorkers: 'block' }));
+    students.push(student);
+    await student.page.addInitScript(() => localStorage.setItem('kubarium.threads', 'one'));
+    await student.page.goto(address);
+    await student.page.getByRole('textbox').fill(code);
+    await student.press('Join');
+    await student.press('Join the lab');
+    await student.page.getByLabel('Your name or seat').fill(`Seat ${students.length}`);
+    await student.press('Start the lab');
+    await student.press('Hint');
+    for (const line of lines) await student.type(line);
+    if (lines.includes(DRAFT)) await student.press('Next');
+    await student.pass(1);
+  }
+  await page.getByText('2 students got an error').waitFor();
+  await studio.picture('lab');
+  for (const student of students) await student.page.close();
+}
+
 async function drill(studio) {
   await studio.page.setViewportSize({ width: 1280, height: 660 });
   await studio.open('example=opening');
@@ -263,5 +304,6 @@ export const SCENES = {
   ),
   builder: { play: builder },
   upgrade: { play: upgrade },
+  lab: { play: lab, flags: '--class --class-address 127.0.0.1 --class-port 0' },
   poll: { play: poll, flags: '--class --class-address 127.0.0.1 --class-port 0' },
 };

@@ -43,7 +43,7 @@ interface Participation {
   readonly enrolment?: Enrolment | undefined;
   /** The last report that was sent. */
   readonly report?: LabReport | undefined;
-  /** `earlier`: one of the lab's lessons is open, but its run began outside the lab. */
+  /** `earlier`: a lesson of the lab's assignment is open, but its run began outside the lab. */
   readonly showing?: 'lab' | 'earlier' | 'other';
   readonly isUnsaved?: boolean;
 }
@@ -127,7 +127,8 @@ export class Participant {
     const { enrolment, report: sent, showing: shown } = useParticipation.getState();
     if (enrolment === undefined) return;
     const { player } = usePlayer.getState();
-    const showing = this.#player ? 'lab' : player && this.#includes(player) ? 'earlier' : 'other';
+    const isAssigned = player?.opening.homework !== undefined && this.#includes(player);
+    const showing = this.#player ? 'lab' : isAssigned ? 'earlier' : 'other';
     if (showing !== shown) useParticipation.setState({ showing });
     if (this.#player !== undefined) this.#save(this.#player, enrolment);
     const report = must(parseReport(this.#report()));
