@@ -21,7 +21,7 @@ export async function lab(tree) {
     const students = await Promise.all(Array.from({ length: STUDENTS }, () => room.join()));
     const delays = await Promise.all(students.map((student, index) => reportDelays(student, index, teacher)));
     const name = `lab: slowest roster update with ${STUDENTS} students`;
-    return [{ name, value: Math.max(...delays.flat()), unit: 'ms', goal: 2_000 - POLL_INTERVAL }];
+    return [{ name, value: Math.max(...delays.flat()), unit: 'ms', goal: `< ${2_000 - POLL_INTERVAL}` }];
   } finally {
     await room.close();
   }
