@@ -133,6 +133,7 @@ export default defineConfig({
     entries: ['index.html', 'class.html', 'dashboard.html', 'embed.html', 'workers/*.ts'],
     include: [
       'monaco-yaml/yaml.worker.js',
+      'monaco-vim',
       'monaco-editor/editor',
       'monaco-editor/features/register.all',
       'monaco-editor/languages/definitions/markdown/register',
@@ -142,8 +143,10 @@ export default defineConfig({
   },
   resolve: {
     alias: [
-      // monaco-worker-manager imports a path that monaco ≥ 0.56's exports map no longer resolves.
-      { find: 'monaco-editor/esm/vs/editor/editor.worker.js', replacement: 'monaco-editor/editor/editor.worker' },
+      // monaco-worker-manager and monaco-vim import paths that monaco ≥ 0.56's exports map no longer resolves.
+      { find: /^monaco-editor\/esm\/vs\/(.*?)(?:\.js)?$/, replacement: 'monaco-editor/$1' },
+      // Its `browser` export is a UMD bundle with its own copy of parts of Monaco.
+      { find: /^monaco-vim$/, replacement: at('./node_modules/monaco-vim/dist/index.mjs') },
     ],
   },
   build: {

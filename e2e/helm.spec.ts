@@ -64,7 +64,7 @@ test('a dropped chart installs, shows its release, has a live preview, and repla
   await run(cluster, 'helm install store ~/store');
   await expect(button('Helm release store · revision 1')).toBeVisible();
 
-  await pasteLine(page, 'vi store/values.yaml');
+  await pasteLine(page, 'nano store/values.yaml');
   await passTimeUntil(preview, 0.1);
   await expect(preview).toContainText('kind: Deployment');
   const { inputs } = await recordingOf(page);

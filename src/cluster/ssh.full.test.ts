@@ -1,16 +1,17 @@
 // ssh and scp between the laptop and the machines. The expected results are those of OpenSSH 9.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../sim/env.ts';
+import type { EditedFile } from '../unix/editor.ts';
 import { Cluster } from './cluster.ts';
 
-let edited: string | undefined;
+let edited: EditedFile | undefined;
 const cluster = new Cluster({
   seed: 4,
   topology: { controlPlanes: 1, workers: 1 },
   onTrace(events) {
     for (const event of events)
       if (event.kind === 'output' && event.process === 'laptop/terminal')
-        for (const line of event.text.split('\n')) if (line.includes('"kind":"edit"')) edited = JSON.parse(line).path;
+        for (const line of event.text.split('\n')) if (line.includes('"kind":"edit"')) edited = JSON.parse(line);
   },
 });
 const tell = (message: object) =>
@@ -84,9 +85,37 @@ describe('standard input', () => {
 
   it('waits for the editor, also two machines away', async () => {
     await paste('ssh cp-1 "ssh worker-1 \'vi note; cat note\'"');
-    expect(edited).toBe('/root/note');
+    expect(edited?.path).toBe('/root/note');
     tell({ kind: 'answer', text: 'saved\n' });
     expect(await paste()).toBe('saved\n');
+  });
+
+  it('keeps vim open after a write, and reports why one fails', async () => {
+    const write = async (text: string, how: object) => {
+      tell({ kind: 'answer', text, write: { name: '', ...how } });
+      await paste();
+      return edited?.vim?.message.text;
+    };
+    await paste('ssh worker-1 "touch locked; chmod 444 locked; sudo vi locked; cat locked copy"');
+    expect(await write('one\n', { quit: true })).toMatch(/^E45/);
+    expect(edited).toMatchObject({ text: '', vim: { host: 'worker-1', unsaved: 'one\n' } });
+    expect(await write('one\n', { force: true })).toBe('"locked" 1L, 4B written');
+    expect(await write('two\n', { name: '~/copy' })).toBe('"/root/copy" 1L, 4B written');
+    expect(await write('three\n', { name: 'copy' })).toMatch(/^E13/);
+    expect(await write('three\n', { name: 'missing/copy' })).toMatch(/^E212/);
+    tell({ kind: 'answer' });
+    expect(await paste()).toBe('one\ntwo\n');
+  });
+
+  it.each([
+    ['', true],
+    ['EDITOR=nano', false],
+    ['EDITOR=nano KUBE_EDITOR=/usr/bin/vim', true],
+  ])('chooses the editor of "%s kubectl edit"', async (variables, isVim) => {
+    await paste(`${variables} kubectl edit pod p`);
+    expect(edited?.vim !== undefined).toBe(isVim);
+    tell({ kind: 'answer' });
+    expect(await paste()).toBe('Edit cancelled, no changes made.\n');
   });
 });
 

@@ -35,6 +35,8 @@ export class RemoteTty {
   }
 
   #press(key: string): void {
+    // This terminal has no prompt for Ctrl-R, so a search would be invisible.
+    if (key === '\x12') return;
     const shown = this.#line;
     const { state, effects } = type(shown, key);
     this.#line = state;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { EMPTY_LINE, type, type LineState } from './line-editor.ts';
+import { EMPTY_LINE, searchPrompt, type, type LineState } from './line-editor.ts';
 
 function typed(...data: readonly string[]): { state: LineState; lines: string[]; effects: string[] } {
   let state = EMPTY_LINE;
@@ -47,5 +47,24 @@ describe('the line editor', () => {
   it('ignores other escape sequences', () => {
     expect(typed('a\x1b[5~b\x1b[99;3Rc').state.text).toBe('abc');
     expect(typed('é漢😀', LEFT, '\x7f').state.text).toBe('é😀');
+  });
+});
+
+describe('Ctrl-R', () => {
+  const R = '\x12';
+  const HISTORY = 'get pods\rget nodes\rls\rget nodes\r';
+  it.each([
+    [[R, 'get'], "(reverse-i-search)`get': get nodes"],
+    [[R, 'get', R], "(reverse-i-search)`get': get pods"],
+    [[R, 'get', R, R], "(failed reverse-i-search)`get': get pods"],
+    [[R, 'pox', '\x7f'], "(reverse-i-search)`po': get pods"],
+    [['draft', R, 'po', '\x07'], 'draft'],
+    [[R, 'po', '\x1b', '-A '], 'get -A pods'],
+    [[R, 'po', '\x05', ' -A'], 'get pods -A'],
+    [[R, 'po', DOWN], 'get nodes'],
+    [[R, 'ls', '\r', R, R], "(reverse-i-search)`ls': ls"],
+  ])('%j shows %s', (keys, shown) => {
+    const { state } = typed(HISTORY, ...keys);
+    expect((searchPrompt(state) ?? '') + state.text).toBe(shown);
   });
 });

@@ -6,6 +6,17 @@ export interface LineState {
   /** Position in the history. The length of the history means the new line. */
   readonly place: number;
   readonly draft: string;
+  readonly search?: Search | undefined;
+  /** Ctrl-R twice searches for this again. */
+  readonly lastQuery?: string | undefined;
+}
+
+/** Ctrl-R is active, and the line shows the match. */
+interface Search {
+  readonly query: string;
+  readonly hasFailed: boolean;
+  /** Ctrl-G returns to this line. */
+  readonly before: LineState;
 }
 
 export type LineEffect =
@@ -21,6 +32,8 @@ export interface Typed {
 }
 
 export const EMPTY_LINE: LineState = { text: '', cursor: 0, history: [], place: 0, draft: '' };
+/** Marks pasted text among keys, as a terminal's bracketed paste does. */
+export const PASTED = '\x1b[200~';
 const KEPT_LINES = 500;
 
 const ESCAPES: readonly (readonly [string, string])[] = [
@@ -59,10 +72,12 @@ const CONTROLS: Readonly<Record<string, string>> = {
   '\x04': 'eof',
   '\x05': 'end',
   '\x06': 'right',
+  '\x07': 'abort',
   '\x0b': 'kill-end',
   '\x0c': 'clear',
   '\x0e': 'down',
   '\x10': 'up',
+  '\x12': 'search',
   '\x15': 'kill-start',
   '\x17': 'kill-word',
 };
@@ -75,6 +90,7 @@ export function type(state: LineState, data: string): Typed {
     const escape = data[i] === '\x1b' ? ESCAPES.find(([sequence]) => data.startsWith(sequence, i)) : undefined;
     if (data[i] === '\x1b' && escape === undefined) {
       i = skipEscape(data, i);
+      now = endSearch(now);
       continue;
     }
     const character = String.fromCodePoint(data.codePointAt(i) ?? 0);
@@ -104,6 +120,7 @@ function skipEscape(data: string, at: number): number {
 }
 
 export function insert(state: LineState, text: string): LineState {
+  if (state.search !== undefined) return searchBack(state, { ...state.search, query: state.search.query + text });
   return {
     ...state,
     text: state.text.slice(0, state.cursor) + text + state.text.slice(state.cursor),
@@ -111,15 +128,47 @@ export function insert(state: LineState, text: string): LineState {
   };
 }
 
+/** Replaces the shell's prompt during a search. */
+export const searchPrompt = ({ search }: LineState): string | undefined =>
+  search && `(${search.hasFailed ? 'failed ' : ''}reverse-i-search)\`${search.query}': `;
+
+const endSearch = (state: LineState): LineState =>
+  state.search === undefined
+    ? state
+    : { ...state, search: undefined, lastQuery: state.search.query || state.lastQuery };
+
+/** Finds the nearest match that starts at `from` or earlier, and skips lines that repeat the current one. Models readline's isearch.c. */
+function searchBack(state: LineState, search: Search, from = state.cursor): LineState {
+  for (let place = state.place; place >= 0; place--) {
+    const isCurrent = place === state.place;
+    const line = isCurrent ? state : recall(state, place);
+    if (isCurrent ? from < 0 : line.text === state.text) continue;
+    const cursor = line.text.lastIndexOf(search.query, isCurrent ? from : Infinity);
+    if (cursor >= 0) return { ...line, cursor, search: { ...search, hasFailed: false } };
+  }
+  return { ...state, search: { ...search, hasFailed: true } };
+}
+
+function pressInSearch(state: LineState, search: Search, key: string, effects: LineEffect[]): LineState {
+  if (key === 'abort') return search.before;
+  if (key === 'backspace') return searchBack(state, { ...search, query: search.query.replace(/.$/u, '') });
+  if (key !== 'search') return press(endSearch(state), key, effects);
+  const query = search.query || state.lastQuery;
+  return query === undefined ? state : searchBack(state, { ...search, query }, state.cursor - 1);
+}
+
 function press(state: LineState, key: string, effects: LineEffect[]): LineState {
-  const { text, cursor } = state;
+  const { text, cursor, search, lastQuery } = state;
+  if (search !== undefined) return pressInSearch(state, search, key, effects);
   switch (key) {
+    case 'search':
+      return { ...state, search: { query: '', hasFailed: false, before: state } };
     case 'enter':
       effects.push({ kind: 'line', text });
-      return { ...EMPTY_LINE, ...remembered(state) };
+      return { ...EMPTY_LINE, ...remembered(state), lastQuery };
     case 'interrupt':
       effects.push({ kind: 'interrupt' });
-      return { ...EMPTY_LINE, history: state.history, place: state.history.length };
+      return { ...EMPTY_LINE, history: state.history, place: state.history.length, lastQuery };
     case 'eof':
       if (text === '') effects.push({ kind: 'eof' });
       return text === '' ? state : cut(state, cursor, next(text, cursor));

@@ -16,16 +16,9 @@ import { SFTP_SERVER, type SshClient } from '../cli/ssh/client.ts';
 import { SYSTEM_COMMANDS } from '../unix/commands/system.ts';
 import { programPath } from '../unix/built-in-programs.ts';
 import { lateCommand } from '../unix/late-command.ts';
+import type { Editor, EditorAnswer } from '../unix/editor.ts';
 import { FileSystem } from '../unix/file-system.ts';
-import {
-  Channels,
-  MACHINE_SHELL,
-  quoted,
-  RUN_PATH,
-  type Editor,
-  type Outcome,
-  type RunRequest,
-} from '../unix/machine-shell.ts';
+import { Channels, MACHINE_SHELL, quoted, RUN_PATH, type Outcome, type RunRequest } from '../unix/machine-shell.ts';
 import { ownProgram } from '../unix/own-program.ts';
 import { PacedOutput, STREAM_BURST } from '../unix/paced-output.ts';
 import { Pipe, type Sink } from '../unix/pipe.ts';
@@ -76,11 +69,11 @@ function run(env: Env, exchange: Exchange, request: RunRequest): void {
     });
   const input = new Pipe(env, request.input === 'terminal');
   input.onStarved = () => output.afterwards(() => stream.send('', Channels.starved));
-  const openEditors: Deferred<string>[] = [];
-  const edit: Editor = (path, text) => {
-    const saved = env.deferred<string>();
+  const openEditors: Deferred<EditorAnswer>[] = [];
+  const edit: Editor = (file) => {
+    const saved = env.deferred<EditorAnswer>();
     openEditors.push(saved);
-    output.afterwards(() => stream.send(JSON.stringify({ path, text }), Channels.edit));
+    output.afterwards(() => stream.send(JSON.stringify(file), Channels.edit));
     return saved.promise;
   };
   const context = contextOf(env, readsFiles(request), editingCommands(edit));
@@ -95,7 +88,7 @@ function run(env: Env, exchange: Exchange, request: RunRequest): void {
   });
   exchange.on({
     data: (text, channel) => {
-      if (channel === Channels.edit) openEditors.shift()?.resolve(text);
+      if (channel === Channels.edit) openEditors.shift()?.resolve(JSON.parse(text) as EditorAnswer);
       else env.spawn(() => input.write(text));
     },
     // Runs as a task too, so that it follows earlier writes.
@@ -136,18 +129,13 @@ function profileOf({ variables, exported, aliases }: Shell): string {
 
 /** The commands that open the caller's editor, here or on a further machine. */
 function editingCommands(edit: Editor): CommandTable {
-  const vi: Command = async (task) => {
-    const path = task.path(task.argv.slice(1).find((word) => !/^[-+]/.test(word)) ?? '');
-    const text = task.fs.kind(path) === undefined ? '' : task.fs.read(path);
-    const saved = await task.wait(edit(path, text));
-    if (saved !== undefined && saved !== text) task.fs.write(path, saved);
-    return 0;
-  };
+  const editor = (isVim: boolean): Command =>
+    lateCommand(async () => (await import('../unix/commands/editors.ts')).editorCommand(edit, isVim));
   const client: SshClient = { addressOf: findHost, prompt: (task, text) => task.print(text), edit };
   return {
-    nano: vi,
-    vi,
-    vim: vi,
+    nano: editor(false),
+    vi: editor(true),
+    vim: editor(true),
     scp: lateCommand(async () => (await import('../cli/ssh/scp.ts')).scp(client)),
     ssh: lateCommand(async () => (await import('../cli/ssh/ssh.ts')).ssh(client)),
   };

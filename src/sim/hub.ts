@@ -94,6 +94,10 @@ class Hub implements HubSession {
     return this.#status();
   }
 
+  async listFiles(host: string, withText: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    return new Map([...this.filesOf(host)].map(([path, text]) => [path, withText.includes(path) ? text : '']));
+  }
+
   async workers(): Promise<readonly WorkerStatus[]> {
     const byGroup = new Map<string, ProcessId[]>();
     for (const { alive, group, id } of this.#kernel.world.processes.values()) {

@@ -164,6 +164,8 @@ export interface WorkerStatus {
 export interface Session {
   status(): Promise<SessionStatus>;
   workers(): Promise<readonly WorkerStatus[]>;
+  /** The paths on a machine's disk, for Tab completion. Only those in `withText` come with their contents. */
+  listFiles(host: string, withText: readonly string[]): Promise<ReadonlyMap<string, string>>;
   setSpeed(speed: Speed): Promise<void>;
   pause(): Promise<void>;
   resume(): Promise<void>;

@@ -1,6 +1,7 @@
 // Command lines that run on a machine with its own files and programs: over ssh, and for `chroot /host`.
 import { MEBIBYTE } from '../lib/limits.ts';
 import { RpcFailure, type HttpClient, type HttpStream } from '../sim/net/http.ts';
+import type { EditedFile, Editor } from './editor.ts';
 import { Pipe, type Source } from './pipe.ts';
 import type { Task } from './task.ts';
 
@@ -17,7 +18,7 @@ export const Channels = {
   outcome: 3,
   /** The command is waiting for input. */
   starved: 4,
-  /** The machine sends an EditedFile, and the caller sends back what the user saved. */
+  /** The machine sends an EditedFile, and the caller sends back an EditorAnswer. */
   edit: 5,
 } as const;
 
@@ -39,14 +40,6 @@ export interface Outcome {
   /** A script that restores the shell's variables and aliases. */
   readonly profile?: string | undefined;
 }
-
-export interface EditedFile {
-  readonly path: string;
-  readonly text: string;
-}
-
-/** Resolves to the saved text, or to undefined if the user cancels. */
-export type Editor = (path: string, text: string) => Promise<string | undefined>;
 
 export interface RunOptions {
   readonly profile?: string;
@@ -80,8 +73,8 @@ export async function runOnMachine(
     done.resolve(outcome);
   };
   const fail = (error: Error): void => void (ended || done.reject(error));
-  const openEditor = async ({ path, text }: EditedFile): Promise<void> =>
-    stream.send((await edit(path, text)) ?? text, Channels.edit);
+  const openEditor = async (file: EditedFile): Promise<void> =>
+    stream.send(JSON.stringify(await edit(file)), Channels.edit);
   const input = stdin.isTerminal !== true ? 'pipe' : tty ? 'terminal' : undefined;
   const stream = client.stream(
     { method: 'POST', path: RUN_PATH, body: JSON.stringify({ command, input, cwd, profile }) },

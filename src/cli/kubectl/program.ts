@@ -20,8 +20,6 @@ export interface Installation {
   readonly connect: (address: string, tls: ClientTls) => RestClient;
   /** Contents of ~/.kube/cache for the default server. */
   readonly cache: Map<string, CacheEntry>;
-  /** Opens the editor of users without $EDITOR. Default: vi. */
-  readonly edit?: (path: string, text: string) => Promise<string | undefined>;
   readonly download?: (url: string) => Promise<Download | DownloadFailure | undefined>;
 }
 
@@ -88,7 +86,7 @@ function kubectlIo(
   clients: [RestClient, ...RestClient[]],
   onInterrupt: (cancel: () => void) => () => void,
 ): KubectlIo {
-  const { server: own, cache, connect, configPath, download, edit } = installation;
+  const { server: own, cache, connect, configPath, download } = installation;
   const { env, fs } = task;
   const io: KubectlIo = {
     // An image whose tag names no simulated version, such as `latest`, gets the version of its machine.
@@ -140,21 +138,15 @@ function kubectlIo(
       serve: (address, handle, options) => serveHttp(env, address, handle, options),
     },
     download: async (url) => download?.(url),
-    edit: (path, text) => editText(edit, task, path, text),
+    edit: (path, text) => editText(task, path, text),
     onInterrupt,
   };
   return io;
 }
 
-/** With $KUBE_EDITOR or $EDITOR that command changes the file; otherwise the installation's editor does. Models kubectl's editor package. */
-async function editText(
-  edit: Installation['edit'],
-  task: Task,
-  path: string,
-  text: string,
-): Promise<string | undefined> {
-  const editor = task.vars.get('KUBE_EDITOR') || task.vars.get('EDITOR') || (edit === undefined ? 'vi' : '');
-  if (editor === '' && edit !== undefined) return edit(path, text);
+/** Runs $KUBE_EDITOR, $EDITOR or vi on a temporary file. Models kubectl's editor package. */
+async function editText(task: Task, path: string, text: string): Promise<string | undefined> {
+  const editor = task.vars.get('KUBE_EDITOR') || task.vars.get('EDITOR') || 'vi';
   const { fs, vars, cwd, stdin, stdout, stderr, tty } = task;
   const found = lookUp(task.context.commands, fs, 'sh', cwd);
   if ('error' in found) throw new FileError(found.error);

@@ -1,4 +1,4 @@
-import type { Editor } from '../../unix/machine-shell.ts';
+import type { Editor } from '../../unix/editor.ts';
 import type { Task } from '../../unix/task.ts';
 
 /** What ssh and scp need from the computer that they run on: the laptop, or a machine. */

@@ -1,8 +1,9 @@
 import { isObject } from '../../lib/json.ts';
 import { lateCommand } from '../../unix/late-command.ts';
+import { editorCommand } from '../../unix/commands/editors.ts';
 import { jq } from '../../unix/commands/jq/late.ts';
 import { warnOfMissing } from '../../unix/commands/refuse.ts';
-import type { Command, CommandTable, Task } from '../../unix/task.ts';
+import type { Command, CommandTable } from '../../unix/task.ts';
 import { etcdctlCommand } from '../etcdctl/command.ts';
 import type { Installation } from '../kubectl/program.ts';
 import { UNSUPPORTED_PLUGIN_COMMANDS } from '../text/unsupported-plugins.ts';
@@ -25,11 +26,11 @@ export function sessionCommands(session: Session): CommandTable {
     configPath: LAPTOP_CONFIG,
     connect: laptop.connect,
     cache: laptop.cache,
-    edit: (path, text) => session.ask({ kind: 'edit', path, text }),
     download: (url) => download(session, url),
   };
   // The largest program of the laptop loads at its first use, so that it does not delay the cluster's start.
   const runKubectl = lateCommand(async () => (await import('../kubectl/program.ts')).kubectlCommand(installation));
+  const editor = (isVim: boolean): Command => editorCommand((file) => session.edit(file), isVim);
   return {
     ...DATABASE_CLIENTS,
     ...UNSUPPORTED_PLUGIN_COMMANDS,
@@ -42,7 +43,7 @@ export function sessionCommands(session: Session): CommandTable {
     column: tool('column'),
     crictl: async (task) => {
       await task.printError(
-        'crictl talks to the container runtime of its own machine. Go there first: ssh worker-1 crictl ps\n',
+        'crictl only talks to the local container runtime, so run it on a node: ssh worker-1 crictl ps\n',
       );
       return 1;
     },
@@ -82,7 +83,7 @@ export function sessionCommands(session: Session): CommandTable {
     htpasswd,
     'iptables-save': async (task) => {
       await task.printError(
-        'iptables-save prints the rules of its own machine. Go there first: ssh worker-1 iptables-save\n',
+        'iptables-save only prints the local rules, so run it on a node: ssh worker-1 iptables-save\n',
       );
       return 1;
     },
@@ -94,7 +95,7 @@ export function sessionCommands(session: Session): CommandTable {
     kustomize: tool('kustomize'),
     kind: lateCommand(async () => (await import('./minikube.ts')).kind(session)),
     minikube: lateCommand(async () => (await import('./minikube.ts')).minikube(session)),
-    nano: (task) => edit(session, task),
+    nano: editor(false),
     curl: curl(session),
     openssl: lateCommand(async () => (await import('../openssl/openssl.ts')).openssl),
     python: tool('python3'),
@@ -107,8 +108,8 @@ export function sessionCommands(session: Session): CommandTable {
     sudo: tool('sudo'),
     tree: tool('tree'),
     visit,
-    vi: (task) => edit(session, task),
-    vim: (task) => edit(session, task),
+    vi: editor(true),
+    vim: editor(true),
     wget: wget(session),
     yq: lateCommand(async () => (await import('./yq.ts')).yq),
   };
@@ -132,21 +133,6 @@ const HELP = `  kubectl create deployment my-app --image=nginx   run a web serve
   fault heal all                                   repair everything
 More: visit (send a request), helm, cloud, ssh, etcdctl, minikube, docker, git, curl, jq
 `;
-
-/** Opens a file in the page's editor. */
-async function edit(session: Session, task: Task): Promise<number> {
-  const name = task.argv.slice(1).find((word) => !/^[-+]/.test(word));
-  if (name === undefined) {
-    await task.printError(`usage: ${task.name} file\n`);
-    return 1;
-  }
-  const { fs } = task;
-  const path = task.path(name);
-  const text = fs.kind(path) === undefined ? '' : fs.read(path);
-  const saved = await task.wait(session.ask({ kind: 'edit', path, text }));
-  if (saved !== undefined && saved !== text) fs.write(path, saved);
-  return 0;
-}
 
 /** Machines by name, from the program's arguments. */
 export function machinesFrom(value: unknown): Readonly<Record<string, string>> {

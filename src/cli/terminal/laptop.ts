@@ -1,5 +1,6 @@
 import type { RestClient } from '../../client/contract.ts';
 import type { Address, ClientTls, Env } from '../../sim/env.ts';
+import type { Editor } from '../../unix/editor.ts';
 import type { FileSystem } from '../../unix/file-system.ts';
 import type { CacheEntry } from '../kubectl/io.ts';
 import type { TerminalRequest } from './messages.ts';
@@ -25,4 +26,5 @@ export interface Session {
   prompt(text: string): void;
   /** Asks the page for what only it can do, and waits for its answer. */
   ask(request: TerminalRequest): Promise<string | undefined>;
+  readonly edit: Editor;
 }

@@ -1,5 +1,8 @@
 import { isObject } from '../../lib/json.ts';
+import type { EditedFile, VimWrite } from '../../unix/editor.ts';
 import type { SourcePart } from '../helm/repository/downloads.ts';
+
+export type { VimMessage, VimWrite } from '../../unix/editor.ts';
 
 /** The page sends each of these as one input of the run, as JSON. */
 export type TerminalInput =
@@ -9,12 +12,12 @@ export type TerminalInput =
   /** The editor saved a file; `path` is relative to the home directory or absolute. */
   | { readonly session: number; readonly kind: 'file'; readonly path: string; readonly text: string }
   /** The answer to a request of a program. */
-  | { readonly session: number; readonly kind: 'answer'; readonly text?: string };
+  | { readonly session: number; readonly kind: 'answer'; readonly text?: string; readonly write?: VimWrite };
 
 /** A program's request to the page. The terminal has no editor and cannot cause faults. */
 export type TerminalRequest =
-  /** Opens a text in the editor. The answer is what was saved; without `text`, nothing was. */
-  | { readonly kind: 'edit'; readonly path: string; readonly text: string }
+  /** Opens a text in the editor. EditorAnswer describes the answer. */
+  | ({ readonly kind: 'edit' } & EditedFile)
   /** Injects or heals a fault. The answer is the error message, if there is one. */
   | { readonly kind: 'fault'; readonly text: string }
   /** Reads a file of the real internet. download-answers.ts describes the answer. There is none if the host has no address. */
@@ -28,6 +31,7 @@ export type TerminalOutput =
   | { readonly session: number; readonly kind: 'output' | 'prompt' | 'echo'; readonly text: string }
   /** The shell has ended, and the session with it. */
   | { readonly session: number; readonly kind: 'exit' }
+  | { readonly session: number; readonly kind: 'editor-closed' }
   | ({ readonly session: number } & TerminalRequest);
 
 /** The terminal of a lesson's set-up. The page shows neither it nor one with a higher number. */
@@ -45,7 +49,7 @@ export function parseInput(json: string): TerminalInput | undefined {
     return undefined;
   }
   if (!isObject(value) || typeof value['session'] !== 'number') return undefined;
-  const { session, kind, text, path } = value;
+  const { session, kind, text, path, write } = value;
   switch (kind) {
     case 'open':
     case 'interrupt':
@@ -57,7 +61,14 @@ export function parseInput(json: string): TerminalInput | undefined {
     case 'file':
       return typeof text === 'string' && typeof path === 'string' ? { session, kind, path, text } : undefined;
     case 'answer':
-      return typeof text === 'string' ? { session, kind, text } : { session, kind };
+      if (typeof text !== 'string') return { session, kind };
+      if (!isObject(write) || typeof write['name'] !== 'string') return { session, kind, text };
+      return {
+        session,
+        kind,
+        text,
+        write: { name: write['name'], force: write['force'] === true, quit: write['quit'] === true },
+      };
     default:
       return undefined;
   }

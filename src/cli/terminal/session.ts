@@ -3,6 +3,7 @@ import { LINUX_NETWORK_COMMANDS, NETWORK_COMMANDS } from '../../unix/commands/ne
 import { FILE_COMMANDS } from '../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../unix/commands/filters.ts';
 import { SYSTEM_COMMANDS } from '../../unix/commands/system.ts';
+import type { EditedFile, EditorAnswer } from '../../unix/editor.ts';
 import { PacedOutput, SCREEN_BURST } from '../../unix/paced-output.ts';
 import { Pipe } from '../../unix/pipe.ts';
 import { Jobs } from '../../unix/shell/jobs.ts';
@@ -33,7 +34,8 @@ export class ShellSession implements Session {
   /** Lines typed so far of a command that is not finished: an open quote, a loop, a here-document. */
   #unfinished = '';
   /** The page's answer to the request of a program. */
-  #answer: Deferred<string | undefined> | undefined;
+  #answer: Deferred<EditorAnswer> | undefined;
+  #isEditing = false;
   #interrupts = 0;
   #exited = false;
   readonly #ended: () => void;
@@ -124,6 +126,8 @@ export class ShellSession implements Session {
         if (this.#running !== running) return;
         this.#running = undefined;
         this.#shell = shell;
+        // The editor's command has died, for example with its ssh connection.
+        if (this.#isEditing && !/&\s*$/.test(script)) this.answered({});
         this.#output.afterwards(() => env.trace({ type: 'command.end', session: this.id, line: script, status: code }));
         const hint = pasteHint(script, code);
         if (hint !== '') this.#send({ session: this.id, kind: 'output', text: hint });
@@ -158,7 +162,7 @@ export class ShellSession implements Session {
     this.#send({ session: this.id, kind: 'output', text: INTERRUPTED });
     this.#interrupts++;
     this.#output.discard();
-    this.answered(undefined);
+    this.answered({});
     if (this.#running === undefined) {
       this.#unfinished = '';
       return this.#showPrompt();
@@ -167,18 +171,31 @@ export class ShellSession implements Session {
     this.#running.task.kill('INT');
   }
 
-  /** Answers name no request, so requests go one at a time. */
   async ask(request: TerminalRequest): Promise<string | undefined> {
+    return (await this.#request(request)).text;
+  }
+
+  edit(file: EditedFile): Promise<EditorAnswer> {
+    return this.#request({ kind: 'edit', ...file });
+  }
+
+  /** Answers name no request, so requests go one at a time. */
+  async #request(request: TerminalRequest): Promise<EditorAnswer> {
     const interrupts = this.#interrupts;
     while (this.#answer !== undefined) await this.#answer.promise;
-    if (interrupts !== this.#interrupts) return undefined;
-    this.#answer = this.laptop.env.deferred<string | undefined>();
+    if (interrupts !== this.#interrupts) return {};
+    this.#answer = this.laptop.env.deferred<EditorAnswer>();
+    this.#isEditing ||= request.kind === 'edit';
     this.#send({ session: this.id, ...request });
     return this.#answer.promise;
   }
 
-  answered(text: string | undefined): void {
-    this.#answer?.resolve(text);
+  answered(answer: EditorAnswer): void {
+    if (this.#isEditing && answer.write?.quit !== false) {
+      this.#isEditing = false;
+      this.#send({ session: this.id, kind: 'editor-closed' });
+    }
+    this.#answer?.resolve(answer);
     this.#answer = undefined;
   }
 

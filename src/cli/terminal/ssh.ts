@@ -14,7 +14,7 @@ export const sshClient = (session: Session): SshClient => ({
     return ip ?? (name === '' ? undefined : rentedAddress(session, name));
   },
   prompt: (_task, text) => session.prompt(text),
-  edit: (path, text) => session.ask({ kind: 'edit', path, text }),
+  edit: (file) => session.edit(file),
 });
 
 /** The address of a machine that the cloud has added. */

@@ -56,7 +56,7 @@ export const terminal: Program = (env) => {
       case 'file':
         return save(fs, resolvePath(HOME, input.path), input.text);
       case 'answer':
-        return sessionOf(input.session).answered(input.text);
+        return sessionOf(input.session).answered({ text: input.text, write: input.write });
     }
   });
 };

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { initialVersion } from '../session/use-release.ts';
@@ -6,6 +6,7 @@ import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { applyCommand } from './apply-command.ts';
 import { chartFileOf, fromHome } from './chart-file.ts';
 import { ChartPreview } from './chart-preview.tsx';
+import { answerEdit, bufferOf, typeKeys, useHandover, useOpenEdit } from './command-edit.ts';
 import layout from './editor.module.css';
 import { CHANGED, hasChanged, objectWithUid, uidIn } from './edited-version.ts';
 import { definitionsIn } from '../../observe/selectors/custom-resources.ts';
@@ -15,16 +16,13 @@ import { useRun, useTrace, useView } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { objectOf } from '../../observe/store/stored.ts';
 import { useSlowTick } from '../session/use-world.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
 import css from '../widgets/panes/dock.module.css';
-import { defineThemes, setCustomKinds } from './monaco.ts';
+import { defineThemes, setCustomKinds, type Code } from './monaco.ts';
 import { syntaxOf, useCode } from './use-code.ts';
+import type { VimConnection } from './vim/connect.ts';
 
-/** A text that a command in a terminal wants to edit. */
-interface EditRequest {
-  readonly session: number;
-  readonly path: string;
-  readonly text: string;
-}
+const VimStatusLine = late(async () => (await import('./vim/status-line.tsx')).VimStatusLine);
 
 const NEW_FILE = 'new.yaml';
 /** Tools keep their data in these folders. */
@@ -35,15 +33,16 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const run = useRun();
   const place = useRef<HTMLDivElement>(null);
   const theme = useTheme();
-  const [edit, setEdit] = useState<EditRequest>();
+  const edit = useOpenEdit();
+  const vimRef = useRef<VimConnection>(undefined);
   const [tools, setTools] = useState<HTMLElement>();
   const [file, setFile] = useOpenFile();
   const disk = useStore(run.work.state, (state) => state.files);
   const drafts = useStore(run.work.state, (state) => state.drafts);
   const files = useMemo(() => visibleFiles(disk, samplesFor(initialVersion(run))), [disk, run]);
-  const path = edit?.path ?? file;
-  const saved = edit?.text ?? files.get(file) ?? '';
-  const code = useCode(place, path, saved, syntaxOf(path, files));
+  const { path, text: saved } = edit === undefined ? { path: file, text: files.get(file) ?? '' } : bufferOf(edit);
+  const source = drafts.get(path)?.concat(edit?.vim === undefined ? '' : '\n') ?? edit?.text ?? saved;
+  const code = useCode(place, path, saved, syntaxOf(path, files), edit?.id);
   const chartFile = useMemo(() => chartFileOf(fromHome(path), files), [path, files]);
   const [showsPreview, setShowsPreview] = useState(true);
   useCustomKinds();
@@ -51,12 +50,6 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   useEffect(() => {
     if (place.current === null) return;
     setTools(document.getElementById('editor-tools') ?? undefined);
-    run.terminals.answerWith({
-      edit({ path, text }, session) {
-        setEdit({ session, path, text });
-        run.view.getState().set({ left: { kind: 'editor' } });
-      },
-    });
   }, [run]);
   useEffect(() => {
     if (place.current !== null) defineThemes(place.current);
@@ -70,15 +63,12 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   const apply = async (): Promise<void> => {
     if (command !== undefined && (await save())) runInTerminal(run, [command]);
   };
-  const finish = (text: string | undefined): void => {
-    if (edit === undefined) return;
-    void run.control.answer(edit.session, text);
-    run.view.getState().set({ left: { kind: 'terminal', session: edit.session } });
-    run.work.setDraft(edit.path, undefined);
-    setEdit(undefined);
+  const finish = (saves: boolean): void => {
+    if (vimRef.current !== undefined) vimRef.current.close(saves);
+    else if (edit !== undefined) void answerEdit(run, edit, saves ? source : undefined);
   };
   const names = [...files.keys(), ...drafts.keys()].filter(
-    (name) => !HIDDEN_FOLDER.test(name) && !name.endsWith('.tgz'),
+    (name) => !HIDDEN_FOLDER.test(name) && !name.startsWith('//') && !name.endsWith('.tgz'),
   );
   const previewButton = chartFile !== undefined && <PreviewButton isOn={showsPreview} set={setShowsPreview} />;
 
@@ -88,16 +78,18 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
         <div className={layout.split}>
           <div ref={place} data-editor={file} />
           {front && showsPreview && chartFile !== undefined && (
-            <ChartPreview
-              key={path}
-              file={chartFile}
-              files={files}
-              drafts={drafts}
-              source={drafts.get(path) ?? saved}
-              editor={code}
-            />
+            <ChartPreview key={path} file={chartFile} files={files} drafts={drafts} source={source} editor={code} />
           )}
         </div>
+        {edit !== undefined && (
+          <Boundary key={edit.id} part="vim">
+            {edit.vim === undefined ? (
+              <Nano session={edit.session} front={front} code={code} />
+            ) : (
+              <VimStatusLine edit={edit} front={front} code={code} vimRef={vimRef} />
+            )}
+          </Boundary>
+        )}
       </div>
       {front &&
         tools !== undefined &&
@@ -122,10 +114,10 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
                 {edit.path}
               </span>
               {previewButton}
-              <button type="button" className={css.apply} onClick={() => finish(undefined)}>
+              <button type="button" className={css.apply} onClick={() => finish(false)}>
                 Close
               </button>
-              <button type="button" className={css.apply} onClick={() => finish(code.current?.getValue() ?? '')}>
+              <button type="button" className={css.apply} onClick={() => finish(true)}>
                 Save and close
               </button>
             </>
@@ -134,6 +126,15 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
         )}
     </>
   );
+}
+
+function Nano(props: {
+  readonly session: number;
+  readonly front: boolean;
+  readonly code: RefObject<Code | undefined>;
+}): ReactNode {
+  useHandover(props.session, props.front, props.code, typeKeys);
+  return null;
 }
 
 function PreviewButton({ isOn, set }: { readonly isOn: boolean; readonly set: (isOn: boolean) => void }): ReactNode {

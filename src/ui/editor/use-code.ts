@@ -1,4 +1,4 @@
-import { useEffect, useRef, type RefObject } from 'react';
+import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { isJavaScript, KUSTOMIZATIONS } from './apply-command.ts';
 import { chartFileOf, fromHome, isValuesFile } from './chart-file.ts';
 import type { Files } from '../session/laptop-files.ts';
@@ -15,18 +15,21 @@ export function useCode(
   path: string,
   text: string,
   syntax: Syntax,
+  /** A command that reopens the same file starts afresh. */
+  editId: number | undefined,
 ): RefObject<Code | undefined> {
   const { work } = useRun();
   const code = useRef<Code>(undefined);
   const release = useRelease();
-  useEffect(() => {
+  // Layout effects, so that the editor has its text before the effects of child components use it.
+  useLayoutEffect(() => {
     if (place.current === null) return undefined;
     const made = createCode(place.current);
     code.current = made;
     return () => made.dispose();
   }, [place]);
   useEffect(() => followRelease(code.current, release), [release]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const draft = work.state.getState().drafts.get(path);
     if (draft === text) work.setDraft(path, undefined);
     const model = modelOf(path, draft ?? text, syntax);
@@ -36,7 +39,7 @@ export function useCode(
       work.setDraft(path, value === text ? undefined : value);
     });
     return () => changes.dispose();
-  }, [work, path, text, syntax]);
+  }, [work, path, text, syntax, editId]);
   return code;
 }
 

@@ -81,6 +81,7 @@ function localSession(remote: Remote<Session>): Session {
     input: (action) => remote.input(action),
     export: () => remote.export(),
     progress: (known) => remote.progress(known),
+    listFiles: (host, withText) => remote.listFiles(host, withText),
     terminateWorker: (worker) => remote.terminateWorker(worker),
     observe: (on, every) => remote.observe(proxy(on), every),
     unobserve: (id) => remote.unobserve(id),

@@ -1,5 +1,6 @@
 import type { GatewayInput } from '../../api/protocols/gateway.ts';
 import type { Visit } from '../../api/visitors.ts';
+import type { VimWrite } from '../../cli/terminal/messages.ts';
 import type { InputAction, Session, Speed } from '../../sim/session.ts';
 import type { RunStores } from './run-state.ts';
 import { injectFault, tellFault } from './faults.ts';
@@ -24,7 +25,7 @@ export interface Control {
   request(input: GatewayInput): Promise<boolean>;
   file(path: string, text: string): Promise<boolean>;
   /** The answer to a command that waits for the page: an edited text, a download or the error of a fault. */
-  answer(session: number, text: string | undefined): Promise<boolean>;
+  answer(session: number, text: string | undefined, write?: VimWrite): Promise<boolean>;
 }
 
 /** `acting` gives the run that takes an action: a new branch if the page shows the past. Undefined: the action is refused. */
@@ -51,7 +52,7 @@ export function createControl(run: RunStores, acting: (action: InputAction) => R
     stopVisits: (url) => change(inputs.stopVisits(url)),
     request: (input) => assist(inputs.request(input)),
     file: (path, text) => change(inputs.file(path, text)),
-    answer: (session, text) => assist(inputs.answer(session, text)),
+    answer: (session, text, write) => assist(inputs.answer(session, text, write)),
   };
 }
 

@@ -1,6 +1,6 @@
 import { Internet, type Visit } from '../../api/visitors.ts';
 import { Dashboard, gatewayInputText, type GatewayInput } from '../../api/protocols/gateway.ts';
-import type { TerminalInput } from '../../cli/terminal/messages.ts';
+import type { TerminalInput, VimWrite } from '../../cli/terminal/messages.ts';
 import type { InputAction } from '../../sim/session.ts';
 
 /** A web server. The file image.yaml on the laptop shows all fields. */
@@ -26,8 +26,8 @@ export const inputs = {
   interrupt: (session: number): InputAction => terminal({ session, kind: 'interrupt' }),
   eof: (session: number): InputAction => terminal({ session, kind: 'eof' }),
   /** The answer to what a program in the terminal asked of the page. */
-  answer: (session: number, answer: string | undefined): InputAction =>
-    terminal({ session, kind: 'answer', ...(answer === undefined ? {} : { text: answer }) }),
+  answer: (session: number, answer: string | undefined, write?: VimWrite): InputAction =>
+    terminal({ session, kind: 'answer', ...(answer === undefined ? {} : { text: answer }), ...(write && { write }) }),
   /** A request of the dashboard, or its end. */
   request: (input: GatewayInput): InputAction => ({
     kind: 'text',

@@ -1,3 +1,4 @@
+import { createStore } from 'zustand';
 import { INTERRUPTED, SETUP_SESSION, type TerminalOutput, type TerminalRequest } from '../../cli/terminal/messages.ts';
 import { isObject } from '../../lib/json.ts';
 import type { LineState } from '../../lib/line-editor.ts';
@@ -11,9 +12,11 @@ type Answerer<K extends TerminalRequest['kind']> = (
   session: number,
 ) => void;
 
-/** The parts of the page that carry out the requests of commands. The editor loads late. */
+/** A file that a command has open in the editor. Its `id` stays the same after `:w`. */
+export type OpenEdit = Extract<TerminalOutput, { readonly kind: 'edit' }> & { readonly id: number };
+
+/** The parts of the page that carry out the other requests of commands. */
 export interface Answerers {
-  edit?: Answerer<'edit'>;
   fault?: Answerer<'fault'>;
   download?: Answerer<'clone' | 'download'>;
   /** After Ctrl-C, the terminal waits for no answer. */
@@ -45,6 +48,11 @@ interface Log {
 export class Terminals {
   /** The half-typed line and the history of each screen. All branches share them. */
   typed = new Map<number, LineState>();
+  /** Empty while a recording plays. */
+  readonly edits = createStore<readonly OpenEdit[]>(() => []);
+  /** The sessions whose editor has loaded. */
+  readonly readyEditors = new Set<number>();
+  readonly #keyQueues = new Map<number, string[]>();
   readonly #view: ViewStore;
   readonly #listeners = new Map<number, TerminalListener>();
   /** The newest messages of each session. A new screen starts with them. */
@@ -52,7 +60,8 @@ export class Terminals {
   /** Requests without an answer, by session. */
   readonly #open = new Map<number, TerminalRequest>();
   /** Requests that the editor has, by session. */
-  readonly #edited = new Map<number, TerminalRequest>();
+  readonly #edited = new Map<number, OpenEdit>();
+  #nextEditId = 0;
   readonly #answerers: Answerers = {};
   /** A recording is playing. Its inputs contain the answers. */
   #recorded = false;
@@ -72,8 +81,6 @@ export class Terminals {
 
   answerWith(answerers: Answerers): void {
     Object.assign(this.#answerers, answerers);
-    // A new editor continues the work of the last one.
-    if (answerers.edit !== undefined) for (const [session, request] of this.#edited) this.#open.set(session, request);
     this.#answerAll();
   }
 
@@ -81,6 +88,26 @@ export class Terminals {
   playsRecording(plays: boolean): void {
     this.#recorded = plays;
     this.#answerAll();
+    this.#publishEdits();
+  }
+
+  /** Keys that neither the shell nor the editor has read yet. */
+  keyQueue(session: number): string[] {
+    const queue = this.#keyQueues.get(session) ?? [];
+    this.#keyQueues.set(session, queue);
+    return queue;
+  }
+
+  /** Closes the editor without waiting for the laptop, which may be paused. */
+  closeEdit({ session, id }: OpenEdit): void {
+    if (this.#edited.get(session)?.id === id) this.#edited.delete(session);
+    this.#publishEdits();
+  }
+
+  #publishEdits(): void {
+    const edits = this.#recorded ? [] : [...this.#edited.values()];
+    this.edits.setState(edits, true);
+    if (edits.length > 0) this.#view.getState().set({ edited: true });
   }
 
   /** The front terminal registers itself. */
@@ -131,8 +158,12 @@ export class Terminals {
   #take({ message, at }: Heard): void {
     const { session } = message;
     this.#open.delete(session);
-    this.#edited.delete(session);
     this.#keep({ message, at });
+    if (message.kind === 'edit' || message.kind === 'editor-closed') {
+      if (message.kind === 'editor-closed') this.#edited.delete(session);
+      else this.#edited.set(session, { ...message, id: this.#edited.get(session)?.id ?? this.#nextEditId++ });
+      return this.#publishEdits();
+    }
     if (isRequest(message)) {
       this.#open.set(session, message);
       return this.#answerAll();
@@ -162,17 +193,10 @@ export class Terminals {
 
   #answerAll(): void {
     if (this.#recorded) return;
-    const { edit, fault, download } = this.#answerers;
+    const { fault, download } = this.#answerers;
     for (const [session, request] of this.#open) {
       if (request.kind === 'fault') fault?.(request, session);
       else if (request.kind !== 'edit') download?.(request, session);
-      else if (edit === undefined) {
-        this.#view.getState().set({ left: { kind: 'editor' } });
-        continue;
-      } else {
-        this.#edited.set(session, request);
-        edit(request, session);
-      }
       this.#open.delete(session);
     }
   }
@@ -181,7 +205,7 @@ export class Terminals {
 const sizeOf = (one: Heard | undefined): number => (one?.message.kind === 'output' ? one.message.text.length : 0);
 
 const isRequest = (message: TerminalOutput): message is TerminalOutput & TerminalRequest =>
-  !['echo', 'exit', 'output', 'prompt'].includes(message.kind);
+  !['echo', 'editor-closed', 'exit', 'output', 'prompt'].includes(message.kind);
 
 function parse(line: string): TerminalOutput | undefined {
   if (line === '') return undefined;

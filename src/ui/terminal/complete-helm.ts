@@ -1,11 +1,4 @@
-import { HOME } from '../../cli/terminal/home.ts';
-
-export interface Laptop {
-  /** By path, relative to the home directory. */
-  readonly files: ReadonlyMap<string, string>;
-  /** It shows the working directory, as in `laptop:~/shop$ `. */
-  readonly prompt: string;
-}
+import { paths, type Laptop } from './complete-paths.ts';
 
 const VALUES = '--values --set --set-file --set-json --set-string';
 const HOOKS = '--dry-run --no-hooks --timeout --wait';
@@ -65,11 +58,7 @@ const FLAG_VALUES: readonly (readonly [RegExp, string])[] = [
 const valueAfter = (flag = ''): string | undefined => FLAG_VALUES.find(([pattern]) => pattern.test(flag))?.[1];
 
 /** `words` follow `helm` and end with the unfinished one. `names` lists the cluster's objects of a type. */
-export function helmCandidates(
-  words: readonly string[],
-  names: (type: string) => string[],
-  laptop: Laptop = { files: new Map(), prompt: '' },
-): string[] {
+export function helmCandidates(words: readonly string[], names: (type: string) => string[], laptop: Laptop): string[] {
   const word = words.at(-1) ?? '';
   const plain = words.slice(0, -1).filter((each, i) => !each.startsWith('-') && valueAfter(words[i - 1]) === undefined);
   const typed = plain.map((each, i) => `${i === 0 ? (ALIASES.get(each) ?? each) : each} `).join('');
@@ -104,20 +93,4 @@ function charts(laptop: Laptop, word: string): string[] {
     const names = laptop.files.get(`.cache/helm/repository/${repository}-charts.txt`)?.match(/\S+/g) ?? [];
     return names.map((name) => `${repository}/${name}`);
   });
-}
-
-/** The entries of the folder that the word points into. */
-function paths({ files, prompt }: Laptop, word: string): string[] {
-  const typed = word.slice(0, word.lastIndexOf('/') + 1);
-  const start = /^[~/]/.test(typed) ? '' : `${/:(.*)\$ $/.exec(prompt)?.[1] ?? '~'}/`;
-  const parts: string[] = [];
-  for (const part of (start + typed).replace(/^~/, HOME).split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '.' && part !== '') parts.push(`${part}/`);
-  }
-  const folder = `/${parts.join('')}`;
-  return [...files.keys()]
-    .map((path) => `${HOME}/${path}`)
-    .filter((path) => path.startsWith(folder) && path[folder.length] !== '.')
-    .map((path) => typed + path.slice(folder.length).replace(/\/.*/, '/'));
 }

@@ -22,6 +22,34 @@ describe('completion', () => {
     expect(completeLine('kubectl logs -n default r', world).insert).toBe('edis ');
     expect(completeLine('kubectl get pods -n other w', world).choices).toEqual([]);
   });
+
+  const files = new Map(['web.yaml', 'base/pod.yaml', 'bad name.yaml'].map((name) => [name, '']));
+  it.each([
+    ['k apply -f w', 'eb.yaml '],
+    ['k apply --filename=base/', 'pod.yaml '],
+    ['k apply -k b', 'ase/'],
+    ['k apply -f bad', '\\ name.yaml '],
+    ['k apply -f /tmp/', 'empty/'],
+    ['k logs -f r', 'edis '],
+    ['k -n=other logs r', ''],
+    ['k exec -c app -it r', 'edis '],
+    ['k create deploy x --rep', 'licas='],
+    ['k get pods --rep', ''],
+    ['k create secret gen', 'eric '],
+    ['k run x --dry-run=c', 'lient '],
+    ['k explain pod.sp', 'ec'],
+    ['k explain pod.spec', '.'],
+    ['k explain deploy.spec.template.spec.containers.imageP', 'ullPolicy '],
+    ['k explain pod.nope.', ''],
+    ['cat web.yaml | k app', 'ly '],
+    ['k get pods >w', 'eb.yaml '],
+  ])('completes "%s"', (line, insert) => {
+    expect(completeLine(line, world, { files, prompt: 'laptop:~$ ', disk: ['/tmp/empty/.dir'] }).insert).toBe(insert);
+  });
+
+  it("offers a machine's own files in an ssh session", () => {
+    expect(completeLine('sudo vi ', world, { files, prompt: 'cp-1:~# ', disk: ['/root/a'] }).choices).toEqual(['a']);
+  });
 });
 
 it.each([

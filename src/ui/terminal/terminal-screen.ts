@@ -1,13 +1,24 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
-import { completeLine } from './complete.ts';
-import { visibleFiles } from '../session/laptop-files.ts';
+import { reportProblem } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
 import { LineWidth } from './line-width.ts';
 import { createPastVeil } from './past-veil.ts';
 import { PastedLines } from './pasted-lines.ts';
+import { bare, colours, columns, dim, fontSize, spaced } from './screen-style.ts';
+import { TypeAhead } from './type-ahead.ts';
 import { createScreenWriter } from './screen-writer.ts';
-import { EMPTY_LINE, insert, paste, type, type LineEffect, type LineState, type Typed } from '../../lib/line-editor.ts';
+import {
+  EMPTY_LINE,
+  insert,
+  paste,
+  PASTED,
+  searchPrompt,
+  type,
+  type LineEffect,
+  type LineState,
+  type Typed,
+} from '../../lib/line-editor.ts';
 
 export interface Screen {
   paint(): void;
@@ -21,6 +32,7 @@ const MIN_COLUMNS = 10;
 const PROMPT = 'laptop:~$ ';
 /** The shell's second prompt for an incomplete command. */
 const CONTINUED = '> ';
+const WAITING = 'Waiting for the editor. Ctrl-C cancels.';
 /** Text up to the last newline or the last sequence that moves the cursor or erases. */
 const FINISHED = /^[^]*(?:[\n\r]|\x1b\[[\d;]*[A-K])/;
 /** The screen draws an unfinished line again with each output. Of a longer line, it draws only the last row again. */
@@ -48,7 +60,10 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(place);
-  terminal.attachCustomKeyEventHandler(isForTerminal);
+  const keys = new TypeAhead(run, session, (key) => (key.startsWith(PASTED) ? pasteText(key) : take(key)));
+  const wantsEscape = (): boolean =>
+    line.search !== undefined || (keys.isHolding && !run.terminals.readyEditors.has(session));
+  terminal.attachCustomKeyEventHandler((event) => (event.key === 'Escape' ? wantsEscape() : isForTerminal(event)));
   const write = createScreenWriter((text, done) => terminal.write(text, done));
   let line: LineState = run.terminals.typed.get(session) ?? EMPTY_LINE;
   let prompt = PROMPT;
@@ -70,8 +85,11 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   /** The prompts come from a shell on a machine or in a container, which echoes nothing. */
   let isRemote = false;
 
+  let isEditing = keys.isEditing;
+
+  const shownPrompt = (): string => (isEditing ? WAITING : (searchPrompt(line) ?? prompt));
   const cursor = (): number => lead() + spaced(line.text.slice(0, line.cursor)).length;
-  const lead = (): number => bare(partial).length + prompt.length;
+  const lead = (): number => bare(partial).length + shownPrompt().length;
   const erase = (): string => {
     const up = Math.floor(cursor() / cols);
     return `${up > 0 ? `\x1b[${up}A` : ''}\r\x1b[J`;
@@ -92,7 +110,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     const down = Math.floor(length / cols) - Math.floor(at / cols);
     const wrapped = length > 0 && length % cols === 0 ? '\r\n' : '';
     const column = at % cols;
-    return `${partial}${dim(prompt)}${spaced(line.text)}${wrapped}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
+    return `${partial}${dim(shownPrompt())}${spaced(line.text)}${wrapped}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
   };
   const redraw = (change: () => void): void => {
     write(erase());
@@ -112,7 +130,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       else write(`^C\n${drawn()}`);
     } else if (effect.kind === 'eof') void run.control.endOfInput(session);
     else if (effect.kind === 'clear') terminal.clear();
-    else complete();
+    else void complete();
   };
 
   const finish = (text: string): void => {
@@ -123,6 +141,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       return;
     }
     if (!busy) pasted.clear();
+    keys.sawLine(text, !busy);
     setBusy(true);
     prompt = '';
     echoes = [...echoes, text];
@@ -140,6 +159,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
 
   /** A line that the shell reads now. The screen shows it behind the prompt, unless it was typed there. */
   const echo = (text: string): void => {
+    if (!busy) keys.sawLine(text, true);
     const [first, ...rest] = echoes;
     if (first === text) {
       echoes = rest;
@@ -183,6 +203,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       partial = plain.slice(rows.length);
     }
     write(whole.slice(0, end) + rows + drawn());
+    // An unfinished line is a program's own prompt.
+    if (keys.isHolding && partial !== '') keys.holdBriefly(0);
   };
 
   const ready = (next: string): void => {
@@ -191,6 +213,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     setBusy(false);
     prompt = next;
     write(drawn());
+    // A line that was typed ahead may follow in the same batch, and open an editor.
+    if (keys.isHolding) keys.holdBriefly(0);
     if (next !== CONTINUED) isRemote = !next.startsWith('laptop:');
     const [waiting] = isRemote ? pasted.reveal(1) : [];
     if (waiting !== undefined) return showLine(waiting);
@@ -199,14 +223,23 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     if (command !== undefined) take(`\x05\x15${command}\r`);
   };
 
-  const complete = (): void => {
+  /** Completion needs kubectl's definitions, so it loads at the first Tab. Later keys wait for it. */
+  const complete = async (): Promise<void> => {
     if (busy) return;
-    const { world } = run.trace.getState().model;
-    const files = visibleFiles(run.work.state.getState().files);
-    const found = completeLine(line.text.slice(0, line.cursor), world, { files, prompt });
-    if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
-    else if (found.choices.length > 1)
-      write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols)}\n${drawn()}`);
+    const asked = line;
+    keys.hold();
+    try {
+      const { completeAtPrompt } = await import('./complete.ts');
+      const found = await completeAtPrompt(run, prompt, line.text.slice(0, line.cursor));
+      if (line !== asked || !place.isConnected) return;
+      if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
+      else if (found.choices.length > 1)
+        write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols)}\n${drawn()}`);
+    } catch (error) {
+      reportProblem('Tab completion is unavailable.', error, true);
+    } finally {
+      keys.release();
+    }
   };
 
   const take = (data: string): void => show(type(line, data));
@@ -217,7 +250,10 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     past.lift();
     terminal.scrollToBottom();
     showAbove(pasted.reveal());
-    const { state, effects } = paste(line, event.clipboardData?.getData('text/plain') ?? '');
+    keys.press(PASTED + (event.clipboardData?.getData('text/plain') ?? ''));
+  };
+  const pasteText = (text: string): void => {
+    const { state, effects } = paste(line, text);
     const wasBusy = busy;
     for (const effect of effects) {
       if (effect.kind !== 'line') continue;
@@ -240,7 +276,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     // A finished line stays on the screen as it was typed.
     for (const effect of typed.effects) {
       if (effect.kind === 'line') {
-        line = { ...line, text: effect.text, cursor: effect.text.length };
+        line = { ...line, text: effect.text, cursor: effect.text.length, search: undefined };
         write(before);
         fitLines();
         write(`${drawn()}\n`);
@@ -256,7 +292,18 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const typing = terminal.onData((data) => {
     past.lift();
     showAbove(pasted.reveal());
-    take(data);
+    keys.press(data);
+  });
+  const stopFollowingEdits = run.terminals.edits.subscribe(() => {
+    if (isEditing === keys.isEditing) return;
+    redraw(() => {
+      isEditing = keys.isEditing;
+      // An alias or a script can open the editor unannounced.
+      run.terminals.keyQueue(session).unshift(...line.text);
+      line = { ...line, text: '', cursor: 0 };
+    });
+    // The editor reopens after an invalid edit or a failed write.
+    if (!isEditing) keys.holdBriefly();
   });
   const past = createPastVeil(run, terminal, place, write);
   // The screen starts with the session's earlier output, which needs the pane's width.
@@ -321,9 +368,9 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       size();
       run.terminals.setTypist({
         lines: typist,
-        keys(keys) {
+        keys(pressed) {
           terminal.focus();
-          terminal.input(keys);
+          terminal.input(pressed);
         },
       });
       return () => run.terminals.setTypist(undefined);
@@ -335,6 +382,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       place.parentElement?.removeEventListener('scroll', measure);
       place.removeEventListener('paste', takePasted, { capture: true });
       leave();
+      stopFollowingEdits();
+      keys.dispose();
       past.dispose();
       typing.dispose();
       terminal.dispose();
@@ -342,21 +391,11 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   };
 }
 
-/** Escape and Shift+Tab belong to the page, so that the keyboard can leave the terminal. Ctrl+V belongs to the browser, which pastes. */
+/** Shift+Tab belongs to the page, so that the keyboard can leave the terminal. Ctrl+V belongs to the browser, which pastes. */
 function isForTerminal({ key, keyCode, shiftKey, ctrlKey, altKey }: KeyboardEvent): boolean {
   // The key's code is the same in layouts without Latin letters.
   const pastes = ctrlKey && !altKey && keyCode === 'V'.charCodeAt(0);
-  return key !== 'Escape' && !(key === 'Tab' && shiftKey) && !pastes;
-}
-
-/** A tab in a typed line takes four columns, so that the screen knows where the cursor is. */
-function spaced(text: string): string {
-  return text.replaceAll('\t', '    ');
-}
-
-/** In pixels. It follows the size of the window, as all text does. */
-function fontSize(): number {
-  return parseFloat(getComputedStyle(document.documentElement).fontSize) * 0.75;
+  return !(key === 'Tab' && shiftKey) && !pastes;
 }
 
 /** Removes the tab of a session that has ended; the last one starts anew. */
@@ -364,60 +403,4 @@ function closeTerminal(run: Run, session: number): void {
   const { sessions, set } = run.view.getState();
   const rest = sessions.filter((one) => one !== session);
   if (rest.length > 0) set({ sessions: rest, left: { kind: 'terminal', session: rest.at(-1) ?? 1 } });
-}
-
-/** Without colours and other sequences, which take no room. */
-function bare(text: string): string {
-  return text.replaceAll(/\x1b\[[\d;?]*[@-~]/g, '');
-}
-
-function dim(text: string): string {
-  return text === '' ? '' : `\x1b[90m${text}\x1b[39m`;
-}
-
-function columns(choices: readonly string[], width: number): string {
-  const wide = Math.max(...choices.map((choice) => choice.length)) + 2;
-  const across = Math.max(1, Math.floor(width / wide));
-  const rows: string[] = [];
-  for (let i = 0; i < choices.length; i += across)
-    rows.push(
-      choices
-        .slice(i, i + across)
-        .map((choice) => choice.padEnd(wide))
-        .join(''),
-    );
-  return rows.join('\n');
-}
-
-/** The terminal follows the theme. Its 16 colours are the nearest tokens. */
-function colours(element: Element): Record<string, string> {
-  const style = getComputedStyle(element);
-  const token = (name: string): string => style.getPropertyValue(`--${name}`).trim();
-  const accent = token('accent');
-  return {
-    background: token('term-ground'),
-    foreground: token('ink'),
-    cursor: accent,
-    cursorAccent: token('term-ground'),
-    scrollbarSliderBackground: `${token('line-strong')}80`,
-    scrollbarSliderHoverBackground: token('line-strong'),
-    scrollbarSliderActiveBackground: token('ink-3'),
-    selectionBackground: `${accent}40`,
-    red: token('fault'),
-    green: token('ok'),
-    yellow: token('kubelet-edge'),
-    blue: token('api-edge'),
-    magenta: token('raft-edge'),
-    cyan: token('watch-edge'),
-    white: token('ink-2'),
-    black: token('ink'),
-    brightBlack: token('ink-3'),
-    brightRed: token('fault'),
-    brightGreen: token('ok'),
-    brightYellow: token('kubelet-edge'),
-    brightBlue: token('api-edge'),
-    brightMagenta: token('raft-edge'),
-    brightCyan: token('watch-edge'),
-    brightWhite: token('ink'),
-  };
 }

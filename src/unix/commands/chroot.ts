@@ -1,6 +1,7 @@
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { RpcFailure, type HttpClient } from '../../sim/net/http.ts';
-import { MACHINE_SHELL, quoted, runOnMachine, type Editor } from '../machine-shell.ts';
+import type { Editor } from '../editor.ts';
+import { MACHINE_SHELL, quoted, runOnMachine } from '../machine-shell.ts';
 import type { Command, Task } from '../task.ts';
 
 /**
@@ -60,5 +61,5 @@ const noEditor =
   (task: Task): Editor =>
   async () => {
     await task.printError('This terminal has no editor. Use sed -i, or ssh to the machine and vi there.\n');
-    return undefined;
+    return {};
   };

@@ -1,0 +1,73 @@
+import { expect, test, type Page } from '@playwright/test';
+import { openCluster, pasteLine, run } from './cluster-page.ts';
+import { autosavesOf, recordingOf } from './session.ts';
+
+/** Types without waiting for the page. Keys such as `{Escape}` stand in braces. */
+async function type({ keyboard }: Page, keys: string): Promise<void> {
+  for (const [index, part] of keys.split(/\{([A-Z][\w+]+)\}/).entries())
+    await (index % 2 === 0 ? keyboard.type(part) : keyboard.press(part));
+}
+
+test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }) => {
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const { terminal } = cluster;
+  const vim = page.getByRole('group', { name: 'vim' });
+  const text = page.locator('[data-editor] .view-lines');
+
+  await test.step('keys wait for the editor to load, and the rest return to the shell', async () => {
+    await run(cluster, 'echo set sw=4 > .vimrc');
+    let load = (): void => undefined;
+    const loading = new Promise<void>((resolve) => (load = resolve));
+    await page.route('**/assets/status-line-*.js', (route) => loading.then(() => route.continue()));
+    await type(page, 'vi x\nia: [\nb\nB\nd{Escape}dd:2\nVj>.u:%s/b/c\n:w\ndd:q!\ntr " " _ <x\n');
+    await expect(terminal).toContainText('Waiting for the editor');
+    load();
+    await expect(terminal).toContainText(/a:_\[\s*____c\s*____B\s*laptop/);
+    expect(JSON.stringify((await recordingOf(page)).inputs)).not.toContain(':q!');
+  });
+
+  await test.step('errors are plain text, and a reload keeps the buffer', async () => {
+    await type(page, '{Control+r}vi\n');
+    await expect(vim).toContainText('"x" 3L, 17B');
+    await type(page, '{Escape}/B\ncwdrafx{Backspace}t1{Escape}u{Control+r}:q\n');
+    await expect(vim).toContainText('E37');
+    await type(page, ':set nu <i>\n');
+    await expect(vim).toContainText('E518: Unknown option: <i>');
+    await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('draft1')]);
+    await page.reload();
+    await page.getByRole('button', { name: 'Continue', exact: true }).click();
+    await expect(vim).toContainText('Restored your unsaved changes');
+    await type(page, 'ZZcat x\n');
+    await expect(terminal).toContainText('draft1');
+  });
+
+  await test.step('kubectl edit reopens an invalid edit', async () => {
+    await run(cluster, 'k create ns n; k config set-context --current --namespace n; k -n n create cm colours');
+    await type(page, 'k edit cm c{Tab}\nGodata: [{Escape}:wq\n');
+    await expect(vim).toBeVisible();
+    await expect(text).toContainText('was not valid');
+    await type(page, 'G$s{a: b}');
+    await expect(vim).toContainText('INSERT');
+    await page.getByRole('button', { name: 'Save and close' }).click();
+    await expect(terminal).toContainText('configmap/colours edited');
+  });
+
+  await test.step('a failed write over ssh keeps the text', async () => {
+    await run(cluster, 'ssh cp-1');
+    await type(page, 'sudo vi /etc/kub{Tab}m{Tab}kube-s{Tab}\nO#mine{Escape}:wq no/x\n');
+    await expect(vim).toContainText('E212');
+    await type(page, ':wq!\n');
+    await pasteLine(page, 'head -1 /etc/kubernetes/manifests/kube-scheduler.yaml');
+    await expect(terminal).toContainText('#mine');
+  });
+
+  await test.step('nano gets the focus, but no modes', async () => {
+    await type(page, 'nano y\ndd');
+    await expect(text).toHaveText('dd');
+    await type(page, '7');
+    await page.getByRole('button', { name: 'Save and close' }).click();
+    await expect(terminal).toBeVisible();
+    await type(page, 'cat y\n');
+    await expect(terminal).toContainText('dd7');
+  });
+});

@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { DEFAULT_OPTIONS } from './options.ts';
+import { expandReplacement, parsePattern, splitAtDelimiter } from './patterns.ts';
+
+it.each([
+  ['resources: {}', 'resources: \\{\\}'],
+  ['$(HOME)$', '\\$\\(HOME\\)$'],
+  ['\\<\\(a\\|b\\)\\+[0-9]\\{2}', '\\b(a|b)+[0-9]{2}'],
+])('translates %s', (pattern, source) =>
+  expect(parsePattern(pattern, DEFAULT_OPTIONS)).toEqual({ source, matchCase: true }),
+);
+
+it("says what it can't translate", () => expect(() => parsePattern('a\\zsb', DEFAULT_OPTIONS)).toThrow('\\z'));
+
+it('reads a substitution', () => {
+  expect(splitAtDelimiter('/a\\/b//g')).toEqual(['a\\/b', '', 'g']);
+  expect(expandReplacement('&\\&\\1$1\\r', ['ab', 'b'])).toBe('ab&b$1\n');
+});
