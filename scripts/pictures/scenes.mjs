@@ -1,5 +1,6 @@
 // Each scene opens one cluster, and takes the pictures that it can give.
 import { Studio } from './studio.mjs';
+import { exam, examReview } from './exam-scenes.mjs';
 
 const SMALL = 'controlPlanes=1&workers=2';
 
@@ -302,6 +303,8 @@ export const SCENES = {
       ([name, play]) => [name, { play }],
     ),
   ),
+  exam: { play: exam },
+  'exam-review': { play: examReview },
   builder: { play: builder },
   upgrade: { play: upgrade },
   lab: { play: lab, flags: '--class --class-address 127.0.0.1 --class-port 0' },

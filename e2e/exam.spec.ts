@@ -1,0 +1,66 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { assignmentText } from '../src/course/homework/assignment.ts';
+import { seal } from '../src/lib/sealed-text.ts';
+import { pasteLine } from './cluster-page.ts';
+import { openTask, press, readScores, reviewOf, runCommand, startExam, statement, taskButtons } from './exam-page.ts';
+
+const QUIZ = assignmentText({
+  title: 'Quiz',
+  items: [{ name: 'nightly-job' }, { name: 'read-only-account' }],
+  exam: { name: 'ckad', minutes: 30 },
+  askFor: 'id',
+});
+
+test('an assigned exam survives a reload, ends on time, and is scored and submitted', async ({ page, context }) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  await page.goto(`./#assignment=${seal(QUIZ)}&placement=in-thread`);
+  await page.getByLabel('Your name').fill('Student A');
+  await page.getByLabel('student ID').fill('1001');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('main')).toContainText('2 tasks in 30 minutes');
+  const start = Date.now();
+  await page.clock.setFixedTime(start);
+  const [first = '', second = ''] = await startExam(page);
+  await openTask(page, second);
+  const [namespace, account] = await statement(page).getByRole('button').allTextContents();
+  await runCommand(page, `k -n ${namespace} create sa ${account}; fault power-off worker-1`);
+  await expect(page.locator('.xterm-rows')).toContainText("faults aren't available");
+  await expect(page.locator('[data-target], [data-story], [data-follow]')).toHaveCount(0);
+  await press(page, 'Flag');
+  await pasteLine(page, 'nano notes.txt');
+  await page.locator('.monaco-editor').click();
+  await page.keyboard.insertText('unfinished');
+  await openTask(page, first);
+  await openTask(page, second);
+  await expect(page.locator('.view-lines')).toHaveText('unfinished');
+
+  await page.clock.setFixedTime(start + 10 * 60_000);
+  await page.reload();
+  await expect(page.getByRole('timer')).toHaveText('0:20:00');
+  await expect(taskButtons(page).last()).toHaveAccessibleName(/flagged/);
+  await expect(page.locator('.view-lines')).toHaveText('unfinished');
+
+  await page.clock.setFixedTime(start + 30 * 60_000);
+  await expect(page.getByText('Time is up')).toBeVisible();
+  const scores = await readScores(page);
+  expect(scores).toMatchObject({ total: '13% · Not passed', tasks: { [second]: '1 of 4' } });
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download submission')]);
+  const submission = JSON.parse(readFileSync(await download.path(), 'utf8'));
+  expect(submission).toMatchObject({ name: 'Student A', studentId: '1001' });
+  expect(JSON.stringify(submission.works[1])).toContain(`create sa ${account}`);
+
+  const review = reviewOf(page, second);
+  await review.locator('summary').click();
+  await expect(review.getByRole('listitem').filter({ hasText: 'Missing' })).toContainText('It can get and list');
+  await press(review, 'Open your run with the map');
+  await expect(page.getByText('This is the cluster as you left it.').first()).toBeAttached();
+  await press(page, 'Back to the review');
+
+  const otherTab = await context.newPage();
+  await otherTab.goto(page.url());
+  expect(await readScores(otherTab)).toEqual(scores);
+  await expect(page.getByRole('alert')).toHaveText('This exam is open in another tab');
+  expect(errors).toEqual([]);
+});

@@ -1,0 +1,34 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { uncheckable } from '../../course/homework/grade.ts';
+import { attemptText, needsScoring, parseAttempt, practicePaper, scoreOf, tasksOf, type Answer } from './attempt.ts';
+
+const text = readFileSync(new URL('fixtures/exam-1.json', import.meta.url), 'utf8');
+const attempt = parseAttempt(text);
+
+it('opens a stored exam whole, with the variant that the student worked on', () => {
+  expect(JSON.parse(attemptText(attempt))).toEqual(JSON.parse(text));
+  expect(tasksOf(attempt)[1]?.seed).toBe(attempt.answers[1]?.saved?.work.recording.seed);
+  expect(attempt.answers.some(needsScoring)).toBe(false);
+});
+
+it.each([
+  ['kubarium-exam/1', 'kubarium-exam/2', 'Update Kubarium'],
+  ['"deadline"', '"other"', 'The saved exam is damaged'],
+  ['"inputs"', '"other"', 'Saved task 2 is damaged'],
+  ['nightly-job', 'unknown', 'no CKAD task named "unknown"'],
+])('explains why a stored exam without %s cannot be opened', (from, to, message) => {
+  expect(() => parseAttempt(text.replace(from, to))).toThrow(message);
+});
+
+it('counts an unopened task as zero, but leaves out one that is not checkable', () => {
+  const percentWith = (first: Answer) => scoreOf({ ...attempt, answers: [first, ...attempt.answers.slice(1)] }).percent;
+  expect(percentWith({})).toBeCloseTo((25 * 25) / (20 + 25));
+  expect(percentWith({ grade: uncheckable('The replay failed.') })).toBe(25);
+});
+
+it('derives the tasks and their variants from the seed', () => {
+  const variants = (seed: number) => tasksOf(practicePaper('ckad', seed)).map((task) => [task.name, task.seed]);
+  expect(variants(7)).toEqual(variants(7));
+  expect(variants(7)).not.toEqual(variants(8));
+});
