@@ -49,6 +49,7 @@ test('an assigned exam survives a reload, ends on time, and is scored and submit
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download submission')]);
   const submission = JSON.parse(readFileSync(await download.path(), 'utf8'));
   expect(submission).toMatchObject({ name: 'Student A', studentId: '1001' });
+  expect(submission.works[1].recording.topology.cloud).toBe(false);
   expect(JSON.stringify(submission.works[1])).toContain(`create sa ${account}`);
 
   const review = reviewOf(page, second);
@@ -61,6 +62,6 @@ test('an assigned exam survives a reload, ends on time, and is scored and submit
   const otherTab = await context.newPage();
   await otherTab.goto(page.url());
   expect(await readScores(otherTab)).toEqual(scores);
-  await expect(page.getByRole('alert')).toHaveText('This exam is open in another tab');
+  await expect(page.getByText('This exam is open in another tab')).toBeVisible();
   expect(errors).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { normalText } from '../../lib/decode-text.ts';
 import { SECOND } from '../../sim/env.ts';
 import { blocksOf, fieldOf, statementsOf, textOfRows, type Block, type Row } from '../blocks.ts';
 import { readFrontMatter } from '../header.ts';
-import type { Command, Mistake } from '../lesson.ts';
+import { LESSON_FORMAT, type Command, type Mistake } from '../lesson.ts';
 import { commandLine, limited, readCommand, readScript, readWait, split } from '../parse-script.ts';
 import { scriptAt } from '../parse-step.ts';
 import { readVary } from '../parse.ts';
@@ -49,8 +49,10 @@ export function parseTask(text: string): ParsedTask {
   const files = all('file').map((block) => reader.file(block));
   const setup = [COPY_KUBECONFIG, ...all('setup').flatMap((block) => readScript(reader, block))];
   const criteria = all('score').flatMap((block) => readCriteria(reader, block));
+  // The page would add a cloud to a lesson in the first format, but the checker wouldn't.
+  const format = LESSON_FORMAT;
   const task: ExamTask = {
-    lesson: { ...header, kind: 'exercise', recording: undefined, vary, files, drill: '', setup, steps: [] },
+    lesson: { ...header, format, kind: 'exercise', recording: undefined, vary, files, drill: '', setup, steps: [] },
     ...readSettings(reader, all('exam').flatMap(statementsOf)),
     statement,
     explanation,

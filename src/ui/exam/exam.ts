@@ -75,14 +75,20 @@ export class Exam {
 
   openTask(index: number): void {
     this.state.getState().cluster?.setShown(false);
+    // Skimming through the tasks would otherwise set up many clusters at once.
+    for (const [other, { state }] of this.#clusters)
+      if (other !== index && !state.getState().isReady) this.#drop(other);
     const cluster = this.#clusterOf(index);
     cluster.setShown(true);
     this.#change({ current: index });
     this.state.setState({ cluster });
     this.home.state.setState({ guest: cluster.page });
-    // Most students go on to the next task, so it is set up in the background.
     void cluster.ready.then(() => {
       if (this.state.getState().cluster !== cluster) return;
+      const { problem } = cluster.state.getState();
+      if (problem !== undefined && this.#attempt.answers[index]?.saved === undefined)
+        this.#changeAnswer(index, { grade: uncheckable(`The task's setup failed. ${problem}`) });
+      // Most students go on to the next task, so it is set up in the background.
       if (index + 1 < this.#attempt.answers.length) this.#clusterOf(index + 1);
       for (const [other, { isRunning }] of [...this.#clusters].slice(0, -MAX_CLUSTERS))
         if (!isRunning) this.#drop(other);
@@ -149,7 +155,7 @@ export class Exam {
   #clusterOf(index: number): TaskCluster {
     this.#hub ??= connectHub((failure) => this.#clusters.forEach(({ page }) => page.fail(failure)));
     const task = must(tasksOf(this.#attempt)[index]);
-    const onSave = (saved: Answer['saved']): void => this.#changeAnswer(index, { saved });
+    const onSave = (saved: Answer['saved']): void => this.#changeAnswer(index, { saved, grade: undefined });
     const cluster =
       this.#clusters.get(index) ?? new TaskCluster(this.#hub, task, this.#attempt.answers[index]?.saved, onSave);
     this.#clusters.delete(index);

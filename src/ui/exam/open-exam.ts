@@ -61,6 +61,7 @@ function show(exam: Exam, offer: Paper | undefined, previousUrl: string): void {
   closeDrill();
   const resumeRun = pauseRun(home);
   const listeners = new AbortController();
+  const { signal } = listeners;
   const close = (): boolean => {
     if (storage.hasUnsavedWork && storage.state.getState().problem !== undefined && !confirm(UNSAVED)) return false;
     listeners.abort();
@@ -76,19 +77,18 @@ function show(exam: Exam, offer: Paper | undefined, previousUrl: string): void {
     history.replaceState(null, '', run && !/[#&]exam=/.test(previousUrl) ? previousUrl : '#seed=1');
     if (run === undefined) void home.open(optionsOf(1, {}, home.hasGateway));
   };
-  const onNavigate = (event: HashChangeEvent): void => {
-    // The page opens an address with parameters by itself.
-    if (location.hash.includes('=')) close();
-    else leave();
-    if (!listeners.signal.aborted) history.replaceState(null, '', event.oldURL);
-    if (!listeners.signal.aborted || !event.newURL.includes('=')) event.stopImmediatePropagation();
+  const onNavigate = (oldUrl: string): boolean => {
+    if (!location.hash.includes('=')) leave();
+    else if (close()) return true;
+    if (!signal.aborted) history.replaceState(null, '', oldUrl);
+    return false;
   };
-  const { signal } = listeners;
-  addEventListener('hashchange', onNavigate, { signal, capture: true });
   addEventListener('beforeunload', (event) => void (storage.hasUnsavedWork && event.preventDefault()), { signal });
   if (offer === undefined) exam.resume();
   else exam.state.setState({ offer });
-  home.state.setState({ screen: (props) => createElement(ExamScreen, { ...props, exam, leave }) });
+  home.state.setState({
+    screen: { View: (props) => createElement(ExamScreen, { ...props, exam, leave }), onNavigate },
+  });
 }
 
 /** Returns the function that resumes it. */

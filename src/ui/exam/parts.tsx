@@ -60,6 +60,8 @@ export function Code({ code, isBlock }: { readonly code: string; readonly isBloc
       className={css.code}
       title="Copy"
       data-block={isBlock || undefined}
+      // The terminal keeps the focus, so the student can paste right away.
+      onMouseDown={(event) => isBlock || event.preventDefault()}
       onClick={() => void copy().catch((error) => reportProblem("The text couldn't be copied.", error, true))}
     >
       <span translate="no">{code}</span>

@@ -15,6 +15,8 @@ import type { SavedTask, SeededTask } from './attempt.ts';
 const SAVE_INTERVAL = 5 * SECOND;
 /** Longer than a back-off or an eviction takes. Later idle time isn't saved, which keeps replays short. */
 const MAX_IDLE = 7 * MINUTE;
+/** In a younger cluster, the control plane's Pods aren't ready yet, which would look like part of the task. */
+const MIN_CLUSTER_AGE = 30 * SECOND;
 const NO_FAULTS = "fault: faults aren't available during an exam";
 
 interface ClusterState {
@@ -76,7 +78,8 @@ export class TaskCluster {
     if ((await opened) === undefined) throw new Error(state.getState().failure?.detail ?? "The cluster didn't start.");
     this.#setupEnd = saved?.setupEnd ?? (await setUp(this.#judged, (progress) => this.state.setState({ progress }))).at;
     terminals.answerWith({ fault: (_, session) => void control.answer(session, NO_FAULTS) });
-    await this.#judged.drive();
+    const driver = await this.#judged.drive();
+    await driver.runTo(MIN_CLUSTER_AGE);
     await control.setSpeed(1);
     view.getState().set({ toast: undefined });
     this.state.setState({ isReady: true });

@@ -2,6 +2,7 @@ import { Fragment, useState, type ReactNode } from 'react';
 import { sumPoints, type CriterionResult } from '../../course/exam/task.ts';
 import { Judge } from '../../course/judge.ts';
 import { must } from '../../lib/assert.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { Icon } from '../base/icons.tsx';
 import { entryNamed } from '../lessons/catalogue.ts';
 import app from '../widgets/app.module.css';
@@ -29,7 +30,7 @@ export function TaskReview({ number, task, answer, scoreAgain, watch }: Props): 
     <details className={css.task}>
       <summary>
         {number}. <b>{task.lesson.title}</b> {isFlagged && <Icon name="flag" />}{' '}
-        {!saved && <small className={css.note}>not opened</small>}
+        {!saved && !grade && <small className={css.note}>not opened</small>}
         <span data-solved={points === maxPoints}>
           {isUncheckable(answer) ? 'Not checkable' : `${points} of ${maxPoints}`}
         </span>
@@ -38,7 +39,7 @@ export function TaskReview({ number, task, answer, scoreAgain, watch }: Props): 
       <h3>Your result</h3>
       {isUncheckable(answer) && <p className={app.problem}>{grade?.detail}</p>}
       <ul className={css.criteria}>
-        {(saved ? criteria : untried).map((criterion, index) => (
+        {(grade ? criteria : untried).map((criterion, index) => (
           <Criterion key={index} {...criterion} />
         ))}
       </ul>
@@ -47,7 +48,7 @@ export function TaskReview({ number, task, answer, scoreAgain, watch }: Props): 
       <TaskText text={judge.fill(task.explanation)} />
       <div className={css.buttons}>
         {saved && <Button onClick={() => watch(saved)}>Open your run with the map</Button>}
-        {isUncheckable(answer) && <Button onClick={scoreAgain}>Score again</Button>}
+        {saved && isUncheckable(answer) && <Button onClick={scoreAgain}>Score again</Button>}
         {lesson && (
           <a href={`#lesson=${lesson.name}`} target="_blank" rel="noopener">
             Lesson to revisit: {lesson.title}
@@ -71,7 +72,7 @@ function Criterion({ points, text, isMet, found }: CriterionResult): ReactNode {
           </p>
         )}
       </div>
-      <span>{points === 0 ? constraint : isMet ? `${points} of ${points}` : `Missing: 0 of ${points}`}</span>
+      <span>{points === 0 ? constraint : `${isMet ? 'Earned' : 'Missing'} ${counted(points, 'point')}`}</span>
     </li>
   );
 }

@@ -1,6 +1,6 @@
 import '../base/tokens.css';
 import '../base/base.css';
-import { createElement, Fragment, type ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { insideOfAddress } from '../../observe/model/cutaways.ts';
 import { exampleNamed, EXAMPLES, OPENING } from '../examples/examples.ts';
@@ -67,9 +67,7 @@ export function Root({ page, children }: { readonly page: Page; readonly childre
   const content = run && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>;
   return (
     <PageContext value={shown}>
-      <RunContext value={run}>
-        {screen ? createElement(screen, { terminal: TERMINAL, children: content }) : content}
-      </RunContext>
+      <RunContext value={run}>{screen ? <screen.View terminal={TERMINAL}>{content}</screen.View> : content}</RunContext>
     </PageContext>
   );
 }
@@ -82,6 +80,7 @@ function followAddress(page: Page): void {
   // Without the class's code, the page works alone.
   else void import('../class/start-class.tsx').then(({ startClass }) => startClass(page, role, open), open);
   addEventListener('hashchange', ({ oldURL }) => {
+    if (page.state.getState().screen?.onNavigate(oldURL) === false) return;
     if (location.hash.includes('=')) void openAddress(page, oldURL);
   });
 }

@@ -19,7 +19,13 @@ export interface PageState {
   /** The window shows this other page for a while. */
   readonly guest?: Page | undefined;
   /** Replaces the ordinary page, as an exam does. */
-  readonly screen?: ComponentType<ScreenProps> | undefined;
+  readonly screen?: Screen | undefined;
+}
+
+interface Screen {
+  readonly View: ComponentType<ScreenProps>;
+  /** Called when the address changes. Returns whether the page should open the new one. */
+  onNavigate(oldUrl: string): boolean;
 }
 
 export interface ScreenProps {
