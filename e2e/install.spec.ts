@@ -138,7 +138,7 @@ async function expectDrill(project: string): Promise<void> {
   );
 }
 
-async function expectExamScore(project) {
+async function expectExamScore(project: string): Promise<void> {
   cpSync('src/course/homework/fixtures', project, { recursive: true });
   const words = ['grade', 'hand-in-exam.json', '--gradebook', 'canvas.csv', '--json'];
   const { assignments, gradebook } = JSON.parse(await run(project, commandIn(project), ...words));

@@ -63,8 +63,8 @@ function StudentRow({ row, table }: { readonly row: Row; readonly table: Table }
   return (
     <tr>
       <th scope="row" title={file}>
-        <bdi translate="no">{handIn.name}</bdi> <small translate="no">{handIn.studentId}</small>{' '}
-        <small>{handIn.date.slice(0, 10)}</small>
+        <bdi translate="no">{handIn.name}</bdi>{' '}
+        <small translate="no">{[handIn.studentId, handIn.date.slice(0, 10)].filter(Boolean).join(' · ')}</small>
       </th>
       {showsPoints && <td>{pointsText(row.points, maxPoints)}</td>}
       {grades.map((grade, i) => (

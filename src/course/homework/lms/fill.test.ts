@@ -147,6 +147,8 @@ describe('the layout and encoding', async () => {
     expect(roundTrip(moodle().replace('Yes', 'No'), report).skipped).toEqual([expect.stringContaining('locked')]);
     const anonymous = await grade({ [moodleFile(10, 'Participant')]: submission('Student Ä', HINT) });
     expect(roundTrip(german.replace(/Vollständiger Name;|Student Ä;/g, ''), anonymous).weakMatches).toEqual([]);
+    const twin = await grade({ [moodleFile(11, 'Student Twin')]: submission('Student Twin') });
+    roundTrip(moodle('', '<80>').replace('701', 'student.twin'), twin);
     roundTrip(moodle('<80>'), await grade({ [moodleFile(14, 'Team X')]: submission('Student Ä') }));
   });
 
@@ -159,6 +161,7 @@ describe('the layout and encoding', async () => {
 
   it.each([
     ['', 'neither'],
+    [`A title,,\n${moodle()}`, 'neither'],
     ['PK\x03\x04\0', "isn't a CSV"],
     ['a,b\n"c', 'Row 2'],
     [moodle().replaceAll('100.00', '"Fail\nPass"'), 'scale'],

@@ -32,6 +32,8 @@ export function createMatcher({ platform, students }: Roster): (row: Pick<Row, '
   const byId = groupBy(students, ({ details }) => [...new Set(details.map(idKey))]);
   // A Moodle group's download has the group's ID, which may equal an unrelated student's number.
   const groups = new Set(platform === 'Moodle' ? students.flatMap(({ details }) => details.map(groupKey)) : []);
+  // A username can spell the student's name, which doesn't make it a group.
+  for (const { name } of students) groups.delete(groupKey(name));
   return ({ file, handIn: { name, studentId } }) => {
     const withName = byName.get(looseName(name)) ?? [];
     const withId = studentId === undefined ? [] : (byId.get(idKey(studentId)) ?? []);

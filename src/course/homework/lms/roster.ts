@@ -42,7 +42,7 @@ export function readRoster({ rows: [header = [], ...rows], delimiter }: Sheet): 
   const headings = textsOf(header);
   if (/^(?:Student|LastName,FirstName),ID,/.test(headings.join())) return readCanvas(headings, rows, delimiter);
   const participants = rows.filter((cells) => PARTICIPANT.test(textAt(cells, 0)));
-  if (participants.length > 0 && headings[0] !== 'Student') return readMoodle(headings, participants);
+  if (PARTICIPANT.test(textAt(rows[0], 0)) && headings[0] !== 'Student') return readMoodle(headings, participants);
   throw new HomeworkError(
     `The file is neither Moodle's grading worksheet, whose rows start like "Participant 12", nor Canvas's gradebook export, whose first columns are "Student" and "ID".`,
   );
@@ -93,7 +93,7 @@ function readMoodle(headings: readonly string[], rows: Sheet['rows']): Roster {
   const gradeIndex = columns.at(-1)?.index;
   if (gradeIndex === undefined)
     throw new HomeworkError(
-      `The worksheet has no grade column with a maximum next to it. Kubarium can't fill in a scale, so the grade type in Moodle must be "Point".`,
+      `The worksheet has no grade column with the same maximum in every row. If the assignment uses a scale, change its grade type to "Point".`,
     );
   const isAnonymous = gradeIndex === 2 || headings[1] === 'Status';
   const students = rows.map((cells) => ({
