@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, pasteLine, run } from './cluster-page.ts';
+import { openCluster, run } from './cluster-page.ts';
 import { autosavesOf, recordingOf } from './session.ts';
 
 /** Types without waiting for the page. Keys such as `{Escape}` stand in braces. */
@@ -29,6 +29,8 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
   await test.step('errors are plain text, and a reload keeps the buffer', async () => {
     await type(page, '{Control+r}vi\n');
     await expect(vim).toContainText('"x" 3L, 17B');
+    await page.keyboard.insertText('^');
+    await expect(page.locator('.monaco-editor-overlaymessage')).toContainText('Press i');
     await type(page, '{Escape}/B\ncwdrafx{Backspace}t1{Escape}u{Control+r}:q\n');
     await expect(vim).toContainText('E37');
     await type(page, ':set nu <i>\n');
@@ -53,11 +55,12 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
   });
 
   await test.step('a failed write over ssh keeps the text', async () => {
+    await page.getByText('Work', { exact: true }).click();
     await run(cluster, 'ssh cp-1');
     await type(page, 'sudo vi /etc/kub{Tab}m{Tab}kube-s{Tab}\nO#mine{Escape}:wq no/x\n');
     await expect(vim).toContainText('E212');
     await type(page, ':wq!\n');
-    await pasteLine(page, 'head -1 /etc/kubernetes/manifests/kube-scheduler.yaml');
+    await type(page, 'grep -h mine /etc/k*/m*/*\n');
     await expect(terminal).toContainText('#mine');
   });
 
@@ -66,7 +69,7 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await expect(text).toHaveText('dd');
     await type(page, '7');
     await page.getByRole('button', { name: 'Save and close' }).click();
-    await expect(terminal).toBeVisible();
+    await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
     await type(page, 'cat y\n');
     await expect(terminal).toContainText('dd7');
   });

@@ -82,7 +82,7 @@ function withPaths(entry: Obj, change: (path: string) => string): Obj {
 
 const EMPTY: KubeConfigFile = { currentContext: '', clusters: {}, contexts: {}, users: {} };
 
-function parseKubeConfig(text: string, path: string): KubeConfigFile {
+export function parseKubeConfig(text: string, path: string): KubeConfigFile {
   const value = yamlOf(text, path);
   if (!isObject(value)) return EMPTY;
   const current = value['current-context'];

@@ -213,7 +213,7 @@ function faultWords(script: string): string {
   return script.replace(/^\s*fault\s+(.*)$/, (_, words: string) => `fault '${words.replaceAll("'", "'\\''")}'`);
 }
 
-export function laptopCommands(session: Session): CommandTable {
+function laptopCommands(session: Session): CommandTable {
   return {
     ...FILE_COMMANDS,
     ...FILTER_COMMANDS,

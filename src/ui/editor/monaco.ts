@@ -188,6 +188,7 @@ export function defineThemes(element: Element): void {
       'editor.foreground': token('ink'),
       'editorLineNumber.foreground': token('ink-3'),
       'editorCursor.foreground': token('accent'),
+      'editorCursor.background': token('term-ground'),
       'editor.selectionBackground': `${token('accent')}33`,
       'editor.lineHighlightBackground': token('sunken'),
       'editor.lineHighlightBorder': token('sunken'),

@@ -1,3 +1,6 @@
+import { CliError } from '../../cli/kubectl/errors.ts';
+import { parseKubeConfig } from '../../cli/kubectl/kube-config.ts';
+import { str } from '../../cli/kubectl/object.ts';
 import { LAPTOP_CONFIG } from '../../cli/terminal/home.ts';
 import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import { faults } from '../../sim/faults/index.ts';
@@ -27,11 +30,15 @@ export async function completeAtPrompt(run: Run, prompt: string, before: string)
   return completeLine(before, world, { files, prompt, namespace, disk: [...(disk?.keys() ?? [])] });
 }
 
-/** Reads the layout that kubectl writes. */
 function contextNamespace(kubeconfig: string): string | undefined {
-  const current = /^current-context: (\S+)$/m.exec(kubeconfig)?.[1];
-  const contexts = kubeconfig.matchAll(/^ {4}namespace: (\S+)\n(?: {4}.*\n)* {2}name: (\S+)$/gm);
-  return [...contexts].find(([, , name]) => name === current)?.[1];
+  try {
+    const { contexts, currentContext } = parseKubeConfig(kubeconfig, LAPTOP_CONFIG);
+    return str(contexts[currentContext] ?? {}, 'namespace') || undefined;
+  } catch (error) {
+    // kubectl reports a broken kubeconfig, and Tab must still work while the user repairs it.
+    if (error instanceof CliError) return undefined;
+    throw error;
+  }
 }
 
 /** Completes the word before the cursor. */

@@ -15,11 +15,7 @@ import {
   MAX_WAITING_VISITS,
   MOST_VISITORS,
 } from '../../api/visitors.ts';
-import { COMMANDS as VERBS } from '../../cli/kubectl/commands/index.ts';
 import { MAX_STEPS as TEMPLATE_STEPS } from '../../cli/text/template/limits.ts';
-import { samplesFor } from '../../cli/terminal/samples/index.ts';
-import { laptopCommands } from '../../cli/terminal/session.ts';
-import type { Session } from '../../cli/terminal/laptop.ts';
 import { parseTable, type Settings } from '../../client/command-line/settings.ts';
 import { MAX_INPUTS, parseRecording } from '../../recording/recording.ts';
 import { MAX_STORY_ENTRIES } from '../../observe/story/writer.ts';
@@ -70,7 +66,7 @@ import { MAX_PROCESSES } from '../../unix/shell/forks.ts';
 import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
 import { CKA, CKAD, curriculumList, KCNA } from './curricula.testing.ts';
 import { lessonList } from './lesson-list.testing.ts';
-import { ALL_FILES, code, codeBlock, DOCS, matches, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
+import { ALL_FILES, code, DOCS, matches, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
 
 const MAX_WORDS = 34_000;
 
@@ -182,15 +178,10 @@ function figures(): string {
   ].join('\n');
 }
 
-/** The commands use their session only when they run. */
-const IDLE_SESSION = { laptop: { etcdEndpoints: [] } } as unknown as Session;
-
 const LISTS: Readonly<Record<string, () => string>> = {
   cka: () => curriculumList(CKA),
   ckad: () => curriculumList(CKAD),
-  commands: () => names(Object.keys(laptopCommands(IDLE_SESSION)).sort()),
   examples: () => EXAMPLES.map(({ name, title }) => `- ${code(name)}: ${title}`).join('\n'),
-  'fault-usage': () => codeBlock('text', faults.map(({ usage }) => usage).join('\n')),
   faults: () =>
     table([
       ['Fault', 'Name', 'Key', 'Target on the map', 'Effect'],
@@ -208,12 +199,10 @@ const LISTS: Readonly<Record<string, () => string>> = {
   lessons: lessonList,
   limits: () => table([['Subject', 'Limit'], ...LIMITS]),
   parameters,
-  samples: () => names(Object.keys(samplesFor(LATEST_VERSION)).sort()),
   settings: () =>
     [API_SERVER, MANAGER, SCHEDULER, CLOUD_MANAGER, ETCD, KUBELET, PROXY, COREDNS, METRICS_SERVER, AUTOSCALER]
       .map(settingsOf)
       .join('\n\n'),
-  verbs: () => `Subcommands: ${names(VERBS.flatMap(({ name, hidden }) => (hidden === true ? [] : name)).sort())}`,
 };
 
 function withLists(text: string): string {

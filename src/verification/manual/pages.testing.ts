@@ -21,8 +21,6 @@ export const readPage = (file: string): string => readFileSync(join(DOCS, file),
 
 export const code = (text: string): string => `\`${text}\``;
 
-export const codeBlock = (language: string, text: string): string => `\`\`\`${language}\n${text.trimEnd()}\n\`\`\``;
-
 export function table(rows: readonly (readonly string[])[]): string {
   const [head = [], ...body] = rows.map((row) => row.map((cell) => cell.replaceAll('|', '\\|')));
   const widths = head.map((_, at) => Math.max(3, ...[head, ...body].map((row) => row[at]?.length ?? 0)));

@@ -25,6 +25,8 @@ const PLAIN: monaco.editor.IEditorOptions = {
   hover: { enabled: 'off' },
   occurrencesHighlight: 'off',
   quickSuggestions: false,
+  readOnly: false,
+  readOnlyMessage: { value: 'Press i to start typing.' },
   renderValidationDecorations: 'off',
   selectionHighlight: false,
   suggestOnTriggerCharacters: false,
@@ -107,7 +109,10 @@ export class VimConnection {
   press(...keys: readonly string[]): void {
     const queue = this.#run.terminals.keyQueue(this.#edit.session);
     queue.push(...keys);
+    this.#vim.editor.updateOptions({ readOnly: false });
     while (!this.#isWaiting && queue.length > 0) this.#vim.press(queue.shift() ?? '');
+    // Dead keys and on-screen keyboards send text without a usable key event, and it would bypass vim's modes.
+    this.#vim.editor.updateOptions({ readOnly: !this.#vim.state.vim.insertMode });
     this.#showStatus();
   }
 
