@@ -33,7 +33,7 @@ let server: ChildProcess | undefined;
 test.afterAll(() => void server?.kill());
 
 const bar = (page: Page): Locator => page.getByRole('region', { name: 'Class', exact: true });
-const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+const press = (page: Page | Locator, name: string) => page.getByRole('button', { name, exact: true }).click();
 const rowsOf = (teacher: Page): Locator => teacher.getByRole('region', { name: 'Students' }).locator('tbody tr');
 
 async function openPage(browser: Browser, address: string, sent: string[] = []): Promise<LessonPage> {
@@ -117,7 +117,7 @@ test('the teacher of a lab sees who is stuck, and nothing from outside the lab',
 
   await test.step('a copy of the run has no name', async () => {
     const session = await teacher.evaluateHandle(() => window.kubarium.session());
-    await press(teacher, 'Hide names');
+    await press(teacher.getByRole('dialog'), 'Hide names');
     expect(await teacher.content()).not.toContain('Seat 2');
     const copy = await openCopy(teacher);
     await copy.ready();
@@ -151,7 +151,7 @@ test('the teacher of a lab sees who is stuck, and nothing from outside the lab',
       items: [{ text: LESSON }, { text: LESSON }],
     };
     const exam = { ...assignment, exam: { name: 'ckad', minutes: 30 }, items: [{ name: 'read-only-account' }] };
-    await press(teacher, 'Show names');
+    await press(teacher.getByRole('dialog'), 'Show names');
     await nextLab(teacher);
     await expect(bar(stuck.page)).toContainText('This is your own cluster.');
     await startFromFile(teacher, JSON.stringify(exam));
@@ -162,6 +162,10 @@ test('the teacher of a lab sees who is stuck, and nothing from outside the lab',
     await press(stuck.page, 'Start the homework');
     await stuck.page.getByRole('button', { name: 'Start', exact: true }).last().click();
     await expect(rows).toHaveText([/^Seat 3WorkingLesson 2, step 1 of 1/]);
+    await stuck.page.reload();
+    await stuck.ready();
+    await stuck.type('cat e');
+    await expect(rows).toHaveText([/^Seat 3Working.*cat e/]);
 
     // In a second lab, the same homework is earlier work.
     await nextLab(teacher);

@@ -108,6 +108,7 @@ function withManifests(question: ClassQuestion): ClassQuestion {
 
 function Hands({ link, hands }: Props & { readonly hands: readonly string[] }): ReactNode {
   const hides = useTeacher((teacher) => teacher.hidesNames);
+  const hasLab = useTeacher(({ lab }) => lab !== undefined);
   const names = hands.filter((name) => name !== '').join(', ');
   return (
     <>
@@ -115,7 +116,7 @@ function Hands({ link, hands }: Props & { readonly hands: readonly string[] }): 
         {hands.length > 0 && <b>{hands.length === 1 ? '1 hand' : `${hands.length} hands`}</b>}
         {names !== '' && !hides && <bdi translate="no">: {names}</bdi>}
       </p>
-      {names !== '' && (
+      {(names !== '' || hasLab) && (
         <button type="button" className={css.button} onClick={toggleNames}>
           {hides ? 'Show names' : 'Hide names'}
         </button>

@@ -14,6 +14,7 @@ import { parsePlace, placeText } from '../../lessons/place.ts';
 import { Player, usePlayer } from '../../lessons/player.ts';
 import type { Page } from '../../session/page.ts';
 import { useStudent, type StudentLink } from '../student-link.ts';
+import { useName } from '../student-parts.tsx';
 import { countHelp, stepProgress, type HelpCounts } from './progress.ts';
 import { packRun } from './run-copy.ts';
 import { lessonSource, loadLesson } from './source.ts';
@@ -174,7 +175,8 @@ export class Participant {
     saveEnrolment({
       ...enrolment,
       finished: [...finished],
-      ...(homework && { name: homework.student, item: homework.item }),
+      name: homework?.student ?? (useName.getState() || enrolment.name),
+      item: homework?.item,
     });
     // Homework saves itself. A lesson would forget its place when the student returns to the class or closes the tab.
     const states = [

@@ -29,13 +29,15 @@ export function stepProgress(judge: Judge, { index, step, stage, open }: Positio
   const unmet = missed ?? goals.find(({ mark }) => mark !== 'met');
   const rung = isLadder ? unmet : undefined;
   const since = stage === 'reveal' ? Infinity : (results[index]?.since ?? Infinity);
+  const commands = facts.commands.filter(({ at }) => at >= since);
   const question = open && `Answer: ${judge.fill(open.question)}`;
   return {
     step: countSteps(lesson.steps.slice(0, index)) + (rung ? goals.indexOf(rung) + 1 : countSteps([step])),
     steps: countSteps(lesson.steps),
     title: withoutMarkdown(rung?.words ?? (judge.fill(step.title) || lesson.title)),
     goal: withoutMarkdown(question ?? rung?.note ?? (unmet ? `${unmet.words} ${unmet.note}` : '')),
-    ...lastError(facts.commands.filter(({ at }) => at >= since)),
+    // The builder is one long step, so its older errors probably belong to goals that are met by now.
+    ...lastError(isLadder ? commands.slice(-RECENT_COMMANDS) : commands),
   };
 }
 

@@ -18,9 +18,11 @@ const MAX_IDLE_TIME = 10 * MINUTE;
 export function packRun(player: Player, item: number): string | undefined {
   const [home, place] = [player.home, player.place()];
   if (home === undefined || place === undefined) return undefined;
-  const { start, cursor, guesses, drafts, verdicts } = place;
+  const { start, cursor, drafts, verdicts } = place;
+  // Homework keeps the first answer to each question, which may be from before the lab.
+  const guesses = [...place.guesses].map(([name, guess]) => [name, player.opening.homework ? null : guess]);
   const recording = recordingUntil(home.run, Math.min(home.now, place.recording.until + MAX_IDLE_TIME));
-  return seal(JSON.stringify({ item, start, recording, cursor, guesses: [...guesses], drafts, verdicts }));
+  return seal(JSON.stringify({ item, start, recording, cursor, guesses, drafts, verdicts }));
 }
 
 /** Replays the run as a guest page, which has neither autosave nor a gateway. */
