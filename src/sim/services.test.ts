@@ -40,6 +40,13 @@ test('a service starts, stops and restarts as its host is told to, and its journ
   expect(await tell('start server')).toMatch(/^running: .*, started, started with pid 5$/);
 
   await tell('disable server');
+  // A disabled service still restarts after a crash.
+  sim.fault('kill a/server');
+  await sim.runFor(SECOND / 100);
+  sim.input('a/operator', 'inspect');
+  await sim.runFor(SECOND / 100);
+  expect(sim.output('a/operator').trimEnd().split('\n').at(-1)).toMatch(/^waiting \(disabled\)/);
+  await tell('start server');
   expect(sim.alive('a/server')).toBe(true);
   for (const fault of ['power-off a', 'power-on a']) {
     sim.fault(fault);

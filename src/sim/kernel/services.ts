@@ -64,7 +64,7 @@ export function inspect(world: World, process: Process, id: number, journal: str
   const services = [...host.services].map(([name, { enabled, stopped, since, exit, unit }]): ServiceState => ({
     name,
     enabled,
-    state: host.processes.has(name) ? 'running' : stopped || !enabled ? 'stopped' : 'waiting',
+    state: host.processes.has(name) ? 'running' : stopped ? 'stopped' : 'waiting',
     since: wall(since),
     ...(exit === undefined ? {} : { exit }),
     ...(unit === undefined || readUnit(host.disk.current, name)?.text === unit.text ? {} : { outdated: true }),

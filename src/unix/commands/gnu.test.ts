@@ -13,6 +13,8 @@ it.each([
   ["echo 'a b/c' | sed 'y/ \\/c/\\n\\t\\r/' | cat -A", 'a$\nb^I^M$\n'],
   ["echo 'ab CD' | sed -E 's/(\\w+) (\\w+)/\\U\\1\\E-\\L\\u\\2 \\l&/'", 'AB-Cd ab cd\n'],
   ["echo a | sed 'a x\\ty' | cat -T", 'a\nx^Iy\n'],
+  ["echo a | sed -e 'a\\  b' -e 'a\\\n  c' -e 'a  d'", 'a\n  b\n  c\nd\n'],
+  ['echo a > f; echo b > g; grep -c a f g; grep -c a f', 'f:1\ng:0\n1\n'],
   ["echo a > f; sed --in-place=.old -Ee 's/(a)/\\1b/' f; cat -n f f.old", '     1\tab\n     2\ta\n'],
   [
     'mkdir --parents d/e; echo Hit > d/e/f; grep -r --color=auto --ignore-case hit d; grep -rl Hit d',

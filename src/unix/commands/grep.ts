@@ -123,7 +123,7 @@ export const grep: Command = async (task) => {
       if ((flags.has('q') && matched > 0) || (left === 0 && following <= 0)) break;
     }
     if (flags.has('l') && matched > earlier) await task.print(`${name === '-' ? '(standard input)' : name}\n`);
+    if (flags.has('c')) await task.print(`${showsNames ? `${name}:` : ''}${matched - earlier}\n`);
   });
-  if (flags.has('c')) await task.print(`${matched}\n`);
   return code + unread > 0 ? 2 : matched > 0 ? 0 : 1;
 };

@@ -121,7 +121,7 @@ export function parse(script: string, extended: boolean): readonly Step[] {
     if (name === 's') step = { ...base, ...substitutionOf(reader, extended) };
     else if (name === 'y') step = { ...base, letters: lettersOf(reader) };
     else if ('aic'.includes(name) && name !== '') {
-      const text = cut(/^\s*\\?\n?[ \t]*((?:[^\\\n]|\\[\s\S])*)/)?.[1] ?? '';
+      const text = cut(/^\s*\\?\n?((?:[^\\\n]|\\[\s\S])*)/)?.[1] ?? '';
       step = { ...base, text: plainText(text) };
     } else if (':bt'.includes(name)) step = { ...base, text: cut(/^\s*([^\s;}]*)/)?.[1] ?? '' };
     else if ('rw'.includes(name)) step = { ...base, text: cut(/^\s*([^\n]*)/)?.[1] ?? '' };
