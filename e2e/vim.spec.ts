@@ -40,7 +40,7 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await page.getByRole('button', { name: 'Continue', exact: true }).click();
     await expect(vim).toContainText('Restored your unsaved changes');
     await type(page, 'ZZcat x\n');
-    await expect(terminal).toContainText('draft1');
+    await expect(terminal).toContainText(/draft1\s*laptop/);
   });
 
   await test.step('kubectl edit reopens an invalid edit', async () => {
@@ -51,7 +51,7 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await type(page, 'G$s{a: b}');
     await expect(vim).toContainText('INSERT');
     await page.getByRole('button', { name: 'Save and close' }).click();
-    await expect(terminal).toContainText('configmap/colours edited');
+    await expect(terminal).toContainText(/configmap\/colours edited\s*laptop/);
   });
 
   await test.step('a failed write over ssh keeps the text', async () => {
@@ -61,7 +61,7 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await expect(vim).toContainText('E212');
     await type(page, ':wq!\n');
     await type(page, 'grep -h mine /etc/k*/m*/*\n');
-    await expect(terminal).toContainText('#mine');
+    await expect(terminal).toContainText(/#mine\s*cp-1/);
   });
 
   await test.step('nano gets the focus, but no modes', async () => {
