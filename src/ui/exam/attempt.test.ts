@@ -15,7 +15,7 @@ it('opens a stored exam whole, with the variant that the student worked on', () 
 it.each([
   ['kubarium-exam/1', 'kubarium-exam/2', 'Update Kubarium'],
   ['"deadline"', '"other"', 'The saved exam is damaged'],
-  ['"inputs"', '"other"', 'Saved task 2 is damaged'],
+  ['"inputs"', '"other"', 'Saved task 1 is damaged'],
   ['nightly-job', 'unknown', 'no CKAD task named "unknown"'],
 ])('explains why a stored exam without %s cannot be opened', (from, to, message) => {
   expect(() => parseAttempt(text.replace(from, to))).toThrow(message);
