@@ -36,6 +36,7 @@ const LONGEST = [
   'lessons-1',
   'lessons-2',
   'lessons-3',
+  'exam-tasks',
   'releases',
   'stories',
   'applications',
