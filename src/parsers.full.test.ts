@@ -62,6 +62,8 @@ import { parseClusterConfiguration } from './os/kubeadm/config-file.ts';
 import { SECOND, type Program } from './sim/env.ts';
 import { createSim } from './sim/testing.ts';
 import { unsealDrill } from './ui/drill/stored-manifests.ts';
+import { DEFAULT_OPTIONS, setOptions, VimError } from './ui/editor/vim/options.ts';
+import { parsePattern } from './ui/editor/vim/patterns.ts';
 import { parseLinkText, recordingInLink } from './ui/share/run-link.ts';
 import { FileSystem } from './unix/file-system.ts';
 import { callbackSink, EMPTY_SOURCE } from './unix/pipe.ts';
@@ -178,6 +180,13 @@ const LANGUAGES: readonly Language[] = [
     [HomeworkError],
     'Student,ID,·a (1)·\nPoints Possible·\nP1,·sep=·,·;·"·\n·\r·1·ä',
   ],
+  [
+    'vim options',
+    (text) => setOptions({ ...DEFAULT_OPTIONS }, text),
+    [VimError],
+    'ts·sw·nu·no·inv·=·2·0·?·!·&· ·"·all',
+  ],
+  ['vim pattern', (text) => parsePattern(text, DEFAULT_OPTIONS), [VimError], 'a·\\·(·)·[·]·{·}·-·,·1·*·$·^·|·<·c'],
   ['glob', (text) => new Glob(text, 'paths').test('aab/ab'), [], 'a·b·*·**/·?·[·]·!·-·\\·/'],
   ['YAML of kubectl', parseYaml, [YamlError], YAML],
   ['YAML of the API server', parseYamlBody, [], YAML],
