@@ -1,6 +1,6 @@
 export const clusterAutoscalerYaml = (
   tag: string,
-): string => `# Rents a machine for pods that fit nowhere, and returns machines that are idle for ten minutes.
+): string => `# Adds a node for unschedulable Pods, and removes nodes that have been idle for ten minutes.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -63,7 +63,7 @@ spec:
     spec:
       priorityClassName: system-cluster-critical
       serviceAccountName: cluster-autoscaler
-      # The machines of the control plane have the token for the cloud's API.
+      # Control plane machines have the token for the cloud's API.
       nodeSelector:
         node-role.kubernetes.io/control-plane: ''
       tolerations:

@@ -55,7 +55,7 @@ const ON_FIRST_WORKER = `      nodeSelector: { kubernetes.io/hostname: worker-1 
 
 const autoscaled = (
   limits: string,
-): string => `# Each visit costs this application much CPU. The autoscaler adds pods until they use half of what they request.
+): string => `# This application needs a lot of CPU for each request. The autoscaler adds pods until they use half of what they request.
 ${deployment(
   'shop',
   1,
@@ -155,7 +155,7 @@ ${shop(
 
   'examples/shop.yaml': `# Six pods of a web server behind a load balancer.\n${shop(6, NGINX)}`,
 
-  'examples/jobs.yaml': `# A Job runs pods until enough of them have succeeded. A CronJob makes a Job at each time of its schedule.
+  'examples/jobs.yaml': `# A Job runs pods until enough of them have succeeded. A CronJob creates Jobs on a schedule.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -287,7 +287,7 @@ spec:
   - name: public
   hostnames: [shop.example]
   rules:
-  # The weights divide the requests. The numbers of pods play no part.
+  # The weights divide the requests. The number of Pods makes no difference.
   - backendRefs:
     - { name: shop-v1, port: 80, weight: 90 }
     - { name: shop-v2, port: 80, weight: 10 }

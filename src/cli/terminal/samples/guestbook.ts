@@ -1,4 +1,4 @@
-export const guestbookYaml = `# A front end of three and a store of one, each behind its Service.
+export const guestbookYaml = `# Three frontend Pods and one database Pod, with a Service for each tier.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -37,7 +37,7 @@ export function ingressNginxYaml(provider: 'baremetal' | 'cloud', machine?: stri
   const name = 'ingress-nginx-controller';
   const namespace = 'ingress-nginx';
   return [
-    `# The ingress controller ingress-nginx ${VERSION}, ${isCloud ? 'behind a load balancer of the cloud' : 'behind a port of every machine'}.\n`,
+    `# The ingress controller ingress-nginx ${VERSION}, ${isCloud ? 'behind a cloud load balancer' : 'behind a node port'}.\n`,
     head('v1', 'Namespace', namespace),
     head('v1', 'ServiceAccount', namespace, namespace),
     'automountServiceAccountToken: true\n',

@@ -1,4 +1,4 @@
-export const redisYaml = `# One redis that leaves a silent machine after 10 seconds instead of 300.
+export const redisYaml = `# A Redis Pod that is evicted from an unreachable node after 10 seconds instead of 300.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-export const webYaml = `# Six copies of nginx, reached from outside through port 30080 of any machine.
+export const webYaml = `# Six nginx Pods, reachable from outside on port 30080 of any node.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
