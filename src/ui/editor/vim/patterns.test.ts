@@ -16,3 +16,10 @@ it('reads a substitution', () => {
   expect(splitAtDelimiter('/a\\/b//g')).toEqual(['a\\/b', '', 'g']);
   expect(expandReplacement('&\\&\\1$1\\r', ['ab', 'b'])).toBe('ab&b$1\n');
 });
+
+it('rejects patterns that can take exponential time', () => {
+  for (const pattern of ['\\(.*\\)*x', '\\(a\\|a\\)\\+x', '\\(\\(a\\+\\)b\\=\\)\\{2,}x'])
+    expect(() => parsePattern(pattern, DEFAULT_OPTIONS)).toThrow('at most three times');
+  for (const pattern of ['\\(ab\\)*', '\\(\\d\\+\\.\\)\\{3}', '(.*)*', '\\(.*\\): \\([*]\\)*'])
+    expect(() => parsePattern(pattern, DEFAULT_OPTIONS)).not.toThrow();
+});

@@ -27,8 +27,22 @@ export function parsePattern(pattern: string, { ignorecase, smartcase }: Options
       throw new VimError(`Kubarium's vim doesn't support ${token} in patterns`);
     return ESCAPES[second] ?? second;
   });
+  rejectNestedRepetition(translated);
   const ignoresCase = ignorecase && !tokens.includes('\\C') && !(smartcase && /(?<!\\)[A-Z]/.test(pattern));
   return { source: translated.join(''), matchCase: !ignoresCase && !tokens.includes('\\c') };
+}
+
+/** Monaco searches with a backtracking engine on the page's thread, where a pattern such as `(.*)*x` would freeze the tab. */
+function rejectNestedRepetition(tokens: readonly string[]): void {
+  const groupStarts: number[] = [];
+  for (const [index, token] of tokens.entries()) {
+    if (token === '(') groupStarts.push(index);
+    if (token !== ')') continue;
+    const hasChoice = tokens.slice(groupStarts.pop(), index).some((inner) => /^[*+?{|]/.test(inner));
+    const repeatsOften = /^(?:[*+]|\{(?!(?:\d,)?[0-3]\}))/.test(tokens[index + 1] ?? '');
+    if (hasChoice && repeatsOften)
+      throw new VimError("Kubarium's vim repeats a group with a repetition or \\| inside at most three times");
+  }
 }
 
 /** Splits `/a/b/g` at its first character, unless that is escaped. */
