@@ -38,11 +38,19 @@ function rejectNestedRepetition(tokens: readonly string[]): void {
   for (const [index, token] of tokens.entries()) {
     if (token === '(') groupStarts.push(index);
     if (token !== ')') continue;
-    const hasChoice = tokens.slice(groupStarts.pop(), index).some((inner) => /^[*+?{|]/.test(inner));
+    const group = tokens.slice((groupStarts.pop() ?? 0) + 1, index);
     const repeatsOften = /^(?:[*+]|\{(?!(?:\d,)?[0-3]\}))/.test(tokens[index + 1] ?? '');
-    if (hasChoice && repeatsOften)
-      throw new VimError("Kubarium's vim repeats a group with a repetition or \\| inside at most three times");
+    if (repeatsOften && mayBeAmbiguous(group))
+      throw new VimError("Kubarium's vim repeats a group that can match in several ways at most three times");
   }
+}
+
+/** Alternatives are safe if each starts with a different letter or digit. */
+function mayBeAmbiguous(group: readonly string[]): boolean {
+  if (group.some((token) => /^[*+?{]/.test(token))) return true;
+  if (!group.includes('|')) return false;
+  const initials = group.filter((_, i) => i === 0 || group[i - 1] === '|').map((token) => token.toLowerCase());
+  return group.includes('(') || initials.some((token, i) => !/^\w$/.test(token) || initials.indexOf(token) < i);
 }
 
 /** Splits `/a/b/g` at its first character, unless that is escaped. */
