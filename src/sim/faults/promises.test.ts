@@ -208,7 +208,7 @@ describe.each(offeredFaults.map((fault) => [fault.label, fault] as const))('%s',
     sim.fault('heal all');
     await sim.runFor(5 * SECOND);
     const healed = sim.trace.findLast((event) => event.kind === 'fault');
-    expect(healed).toMatchObject({ state: 'healed', text: expect.stringMatching(/again|no more/) });
+    expect(healed).toMatchObject({ state: 'healed', text: expect.stringMatching(/again|no more|back to normal/) });
     for (const id of processes) expect(sim.alive(id), id).toBe(true);
     expect(sim.world.linkFaults).toEqual([]);
   });
