@@ -21,6 +21,6 @@ it('every terminal command of the manual succeeds', async ({ onTestFinished }) =
   expect(await cluster.type('kubectl exec site -- curl -s localhost')).toContain('Hello from my image');
   expect(await cluster.type('fault power-off worker-9')).toContain('unknown machine "worker-9"');
   await cluster.type('fault power-off worker-2');
-  expect(await cluster.type('fault power-off worker-2')).toContain('off already');
+  expect(await cluster.type('fault power-off worker-2')).toContain('already off');
   expect(outputs.join('')).toContain('A stand-in answers on port');
 });
