@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { LATEST_VERSION, RELEASES } from '../../src/api/releases.ts';
 import { packChart, unpackChart } from '../../src/cli/helm/chart/archive.ts';
 import { loadChart } from '../../src/cli/helm/chart/load.ts';
 import { manifestText, renderChart } from '../../src/cli/helm/chart/render.ts';
@@ -29,8 +30,9 @@ try {
   const ours = timed(() => {
     const release = { name: 'demo', namespace: 'default', revision: 1, isUpgrade: false };
     const chart = loadChart(unpackChart(archive));
-    const { manifests, hooks } = renderChart(chart, { release, values: new Map(), seed: '1', now: 0 });
-    return manifestText([...manifests, ...hooks]);
+    const client = RELEASES[LATEST_VERSION];
+    const { manifests, hooks } = renderChart(chart, { client, release, values: new Map(), seed: '1', now: 0 });
+    return `${manifestText(manifests).trim()}\n${manifestText(hooks)}`;
   });
   if (ours.output !== real.output) throw new Error('real Helm renders the chart differently');
   const name = `helm: render a chart with ${SUBCHARTS} subcharts`;

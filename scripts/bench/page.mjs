@@ -70,6 +70,8 @@ export async function inBrowser(url, measure) {
 
 export const boot = (url) =>
   inBrowser(url + EMPTY, async (page, { ready, resolves }, browser) => {
+    // The workers start one after another once the cluster is up.
+    await untilInWorkers(page);
     const workers = page.workers().length;
     const total = await tabMegabytes(browser);
     await page.goto('about:blank');
