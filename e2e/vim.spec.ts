@@ -73,4 +73,12 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await type(page, 'cat y\n');
     await expect(terminal).toContainText('dd7');
   });
+
+  await test.step('quitting closes the pane only if the command opened it', async () => {
+    const closer = page.getByRole('button', { name: 'Close the editor' });
+    await closer.click();
+    await type(page, 'vi z\nia{Escape}:wq\nvi z\nAb{Escape}:wq\ntr ab AB <z\n');
+    await expect(terminal).toContainText(/AB\s*cp-1/);
+    await expect(closer).toHaveCount(0);
+  });
 });

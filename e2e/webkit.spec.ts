@@ -80,6 +80,8 @@ test('WebKit plays a step of a lesson, and its editor checks and applies a manif
   await runCommand(webkit, 'kubectl delete $(kubectl get pods -o name | head -1)', /deleted/);
   await expect.poll(stage).toBe('reveal');
 
+  await runCommand(webkit, 'vi v\nione\ntwo\uE00Cggdd:wq\ntr a-z A-Z <v', /<v\s*TWO/);
+
   // The tools of the etcd log stay inside the page.
   await webkit.click('[aria-label="terminals"] [role="tab"]:nth-child(2)');
   await webkit.click('[title^="Show every entry"]');

@@ -6,6 +6,7 @@ import type { Run } from '../session/run.ts';
 import { enterTerminal } from '../session/terminal-lines.ts';
 import type { OpenEdit } from '../session/terminals.ts';
 import { useRun, useView } from '../session/use-run.ts';
+import { useScreen } from '../widgets/panes/frame-store.ts';
 import type { Code } from './monaco.ts';
 import { textOf } from './vim/keys.ts';
 
@@ -30,7 +31,8 @@ export async function answerEdit(run: Run, edit: OpenEdit, text?: string, write?
 
 /** The current terminal's file, or else another terminal's. When it closes, its terminal gets the focus back. */
 export function useOpenEdit(): OpenEdit | undefined {
-  const { terminals, view } = useRun();
+  const run = useRun();
+  const { terminals, view } = run;
   const current = useView(({ session }) => session);
   const left = useView((state) => state.left);
   const edits = useStore(terminals.edits);
@@ -42,10 +44,18 @@ export function useOpenEdit(): OpenEdit | undefined {
       // The terminal can only take the focus once it is visible, which runs this effect again.
       if (left.kind !== 'terminal') return view.getState().set({ left: { kind: 'terminal', session } });
       enterTerminal();
+      restoreLayout(run);
     }
     shown.current = edit?.session;
-  }, [edits, edit, left, view]);
+  }, [edits, edit, left, run, view]);
   return edit;
+}
+
+/** In the Work layout, the editor would otherwise stay beside the terminal and show an unrelated file. */
+function restoreLayout({ terminals, view }: Run): void {
+  if (!terminals.hasOpenedEditor || terminals.edits.getState().length > 0) return;
+  terminals.hasOpenedEditor = false;
+  if (useScreen.getState().isWork) view.getState().set({ edited: false });
 }
 
 /** The terminal stays in front and queues keys until the editor is ready, so that none of them reach the page's shortcuts. */

@@ -52,6 +52,8 @@ export class Terminals {
   readonly edits = createStore<readonly OpenEdit[]>(() => []);
   /** The sessions whose editor has loaded. */
   readonly readyEditors = new Set<number>();
+  /** The editor was closed until a command needed it. */
+  hasOpenedEditor = false;
   readonly #keyQueues = new Map<number, string[]>();
   readonly #view: ViewStore;
   readonly #listeners = new Map<number, TerminalListener>();
@@ -107,7 +109,10 @@ export class Terminals {
   #publishEdits(): void {
     const edits = this.#recorded ? [] : [...this.#edited.values()];
     this.edits.setState(edits, true);
-    if (edits.length > 0) this.#view.getState().set({ edited: true });
+    const { edited, set } = this.#view.getState();
+    if (edits.length === 0 || edited) return;
+    this.hasOpenedEditor = true;
+    set({ edited: true });
   }
 
   /** The front terminal registers itself. */
