@@ -146,8 +146,11 @@ describe('the rows of the etcd log', () => {
 });
 
 describe('the flags of the timeline', () => {
-  it('mark commands that wrote, with their first words', () => {
-    const line = 'kubectl --namespace=a create configmap mine --from-literal=a=b';
+  it.each([
+    'kubectl --namespace=a create configmap mine --from-literal=a=b',
+    'k -n a create configmap mine',
+    'kubectl --context b create -na configmap mine',
+  ])('mark commands that wrote, with their first words: %s', (line) => {
     const model = recorded([{ key: '/registry/configmaps/a/mine', value: {}, line }]);
     const action = { by: 'terminal', line: 'kubectl get pods' } as const;
     foldEvent(model, { at: 99, source: 'laptop/terminal', seq: 99, kind: 'cause', id: 'reads', action });

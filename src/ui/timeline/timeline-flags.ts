@@ -41,13 +41,17 @@ function commandFlags({ commands }: Pick<History, 'commands'>): Flag[] {
     .map((command) => ({ at: command.at, kind: 'command', text: commandText(command) }));
 }
 
-/** `scale deployment web`: the first words, without the program and its long flags. */
+/** These often come before the verb, and their values would take its place. */
+const SCOPE_FLAGS = /\s(?:-n\s*|--(?:namespace|context|kubeconfig|as|user|cluster)\s+)\S+/g;
+
+/** `scale deployment web`: the first words, without the program, its long flags and the namespace. */
 export function commandText({ action }: Command): string {
   const { does, code = does } = sentenceOf(action);
   // Otherwise, every kubeadm command would read `ssh cp-1 sudo`.
   const words = code
     .trim()
     .replace(/^(?:ssh \S+ )?sudo (?=kubeadm )/, '')
+    .replace(/^(?:k|kubectl|helm) .*/, (line) => line.replaceAll(SCOPE_FLAGS, ''))
     .split(/\s+/);
   return words
     .filter((word, i) => !word.startsWith('--') && !(i === 0 && /^k(ubectl)?$/.test(word)))
