@@ -3,7 +3,7 @@ import { encode } from 'uqr';
 import { MAX_QUESTION_LENGTH, type ClassQuestion, type Invitation } from '../../class/protocol.ts';
 import css from './class.module.css';
 import { MAX_ROWS } from './count-rows.ts';
-import { Dialog } from './dialog.tsx';
+import { Dialog } from '../widgets/dialog.tsx';
 import { useTeacher } from './teacher-link.ts';
 
 /** For the projector. */

@@ -2,6 +2,7 @@ import { useState, type ComponentProps, type ReactNode } from 'react';
 import { copyText } from '../base/copy-text.ts';
 import { reportProblem } from '../session/problems.ts';
 import app from '../widgets/app.module.css';
+import { Dialog } from '../widgets/dialog.tsx';
 import { Markdown } from '../widgets/markdown.tsx';
 import css from './exam.module.css';
 
@@ -18,16 +19,13 @@ interface ConfirmProps {
   readonly children: ReactNode;
 }
 
-const showModal = (dialog: HTMLDialogElement | null): void => dialog?.showModal();
-
 export function ConfirmButton({ label, onConfirm, children }: ConfirmProps): ReactNode {
   const [isAsking, setIsAsking] = useState(false);
   return (
     <>
       <Button onClick={() => setIsAsking(true)}>{label}</Button>
       {isAsking && (
-        <dialog ref={showModal} className={app.dialog} aria-label={label} onClose={() => setIsAsking(false)}>
-          <h2>{label}?</h2>
+        <Dialog title={`${label}?`} className={app.dialog} close={() => setIsAsking(false)}>
           <p>{children}</p>
           <div className={app.row} onClick={({ currentTarget }) => currentTarget.closest('dialog')?.close()}>
             <Button>Cancel</Button>
@@ -35,7 +33,7 @@ export function ConfirmButton({ label, onConfirm, children }: ConfirmProps): Rea
               {label}
             </Button>
           </div>
-        </dialog>
+        </Dialog>
       )}
     </>
   );

@@ -3,7 +3,7 @@ import type { LabRoster, LabRow } from '../../../class/lab.ts';
 import { commonestError, ranked, reasonsOf, STATUSES, statusOf, stepCounts } from '../../../class/triage.ts';
 import { counted } from '../../../observe/selectors/words.ts';
 import css from '../class.module.css';
-import { Dialog } from '../dialog.tsx';
+import { Dialog } from '../../widgets/dialog.tsx';
 import { toggleNames, useTeacher, type TeacherLink } from '../teacher-link.ts';
 import { COPY_ADDRESS } from './copy-bar.tsx';
 import styles from './lab.module.css';

@@ -4,7 +4,7 @@ import { RECENT_COMMANDS } from '../../../class/triage.ts';
 import { usePlayer } from '../../lessons/player.ts';
 import { reportUnexpected } from '../../session/problems.ts';
 import css from '../class.module.css';
-import { Dialog } from '../dialog.tsx';
+import { Dialog } from '../../widgets/dialog.tsx';
 import { setName, useName } from '../student-parts.tsx';
 import styles from './lab.module.css';
 import { STATUS_LABELS, stepLabel } from './labels.ts';

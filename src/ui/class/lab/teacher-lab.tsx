@@ -8,7 +8,7 @@ import { COURSE } from '../../lessons/catalogue.ts';
 import { usePlayer } from '../../lessons/player.ts';
 import { messageOf } from '../../session/messages.ts';
 import css from '../class.module.css';
-import { Dialog } from '../dialog.tsx';
+import { Dialog } from '../../widgets/dialog.tsx';
 import { useTeacher, type TeacherLink } from '../teacher-link.ts';
 import { RosterDialog } from './roster-dialog.tsx';
 import { prepareLab, sourceOfLink, type LabSource } from './source.ts';

@@ -7,7 +7,7 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-/** The page's other dialogs belong to a run. A class outlasts its runs. */
+/** Unlike `Modal`, it doesn't belong to a run, so it suits classes and exams, which have several. */
 export function Dialog({ title, className, close, children }: DialogProps): ReactNode {
   const element = useRef<HTMLDialogElement>(null);
   useEffect(() => element.current?.showModal(), []);
