@@ -42,6 +42,11 @@ test('an assigned exam survives a reload, ends on time, and is scored and submit
   await expect(taskButtons(page).last()).toHaveAccessibleName(/flagged/);
   await expect(page.locator('.view-lines')).toHaveText('unfinished');
 
+  const hub = page.workers().findLast((worker) => worker.url().includes('/hub'));
+  await hub?.evaluate('setTimeout(() => { for (;;); })');
+  await press(page, 'Continue from your saved work');
+  await expect(page.locator('.view-lines')).toHaveText('unfinished');
+
   await page.clock.setFixedTime(start + 30 * 60_000);
   await expect(page.getByText('Time is up')).toBeVisible();
   const scores = await readScores(page);

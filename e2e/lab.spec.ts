@@ -166,6 +166,10 @@ test('the teacher of a lab sees who is stuck, and nothing from outside the lab',
     await stuck.ready();
     await stuck.type('cat e');
     await expect(rows).toHaveText([/^Seat 3Working.*cat e/]);
+    const copy = await openCopy(teacher);
+    await expect(copy.terminal).toContainText('cat e');
+    expect(await copy.page.content()).not.toContain('Seat 3');
+    await copy.page.close();
 
     // In a second lab, the same homework is earlier work.
     await nextLab(teacher);
