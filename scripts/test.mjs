@@ -43,18 +43,17 @@ const playwright = node(bin('@playwright', 'test', 'cli.js'), 'test', ...files);
 /** The lowest priority. */
 const IDLE = 19;
 
-/** The browser tests often wait for the cluster's clock. The random runs take only the time that they leave. */
-function seeds() {
-  const child = start([
-    '--single-threaded-gc',
-    '--no-flush-bytecode',
-    join('scripts', 'run.mjs'),
-    'src/bin/fuzz.ts',
-    ...SEEDS,
-  ]);
-  setPriority(child.pid, IDLE);
-  return passes(child);
-}
+/** The browser tests often wait for the cluster's clock. Such a check takes only the time that they leave. */
+const whenIdle =
+  (...args) =>
+  () => {
+    const child = start(args);
+    setPriority(child.pid, IDLE);
+    return passes(child);
+  };
+
+/** `--slow` follows `npm test`, which has already found most mistakes of style. */
+const styleCheck = slow ? whenIdle : node;
 
 /** gzip bytes that index.html loads before the user opens anything. */
 const FIRST_LOAD_LIMIT = 340 * 1024;
@@ -109,7 +108,7 @@ const groups = [
     ['types', node(bin('typescript-native', 'bin', 'tsc'), '--noEmit', '-p', 'tsconfig.json')],
     [
       'lint',
-      node(
+      styleCheck(
         ...V8_FLAGS,
         bin('eslint', 'bin', 'eslint.js'),
         slow ? 'src/ui' : '.',
@@ -120,7 +119,7 @@ const groups = [
     ],
     [
       'format',
-      node(
+      styleCheck(
         ...V8_FLAGS,
         bin('prettier', 'bin', 'prettier.cjs'),
         '--check',
@@ -138,7 +137,10 @@ const groups = [
   ],
   [['unit', unit]],
   [
-    ['seeds', seeds],
+    [
+      'seeds',
+      whenIdle('--single-threaded-gc', '--no-flush-bytecode', join('scripts', 'run.mjs'), 'src/bin/fuzz.ts', ...SEEDS),
+    ],
     ['browser', async () => (await hasBrowsers) && playwright()],
   ],
 ];
