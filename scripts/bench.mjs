@@ -51,6 +51,9 @@ const parts = {
   crowd: { measure: page(crowd), once: true },
 };
 
+/** These are so large that they run only when they are named. */
+const ON_REQUEST = ['most-nodes', 'most-pods'];
+
 const { wanted, against } = readArguments(process.argv.slice(2));
 ensurePackages();
 const there = against === undefined ? undefined : treeOf(against);
@@ -76,7 +79,8 @@ function readArguments(words) {
     else if (Object.hasOwn(parts, words[i])) wanted.push(words[i]);
     else fail(`usage: npm run bench -- [--against COMMIT] [${Object.keys(parts).join('] [')}]`);
   }
-  return { wanted: wanted.length === 0 ? Object.keys(parts) : wanted, against };
+  const usual = Object.keys(parts).filter((name) => !ON_REQUEST.includes(name));
+  return { wanted: wanted.length === 0 ? usual : wanted, against };
 }
 
 async function measurePart({ measure, beside, once }) {

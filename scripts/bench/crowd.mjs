@@ -2,7 +2,8 @@
 import { inBrowser } from './page.mjs';
 
 const MACHINES = 1_000;
-const PODS = 10_000;
+/** With this many machines, a few thousand Pods crash the tab. */
+const PODS = 1_000;
 
 /** Boots the machines, starts the pods at full speed, and measures the page's frames at 1×. */
 export const crowd = (url) =>

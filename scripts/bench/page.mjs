@@ -70,13 +70,11 @@ export async function inBrowser(url, measure) {
 
 export const boot = (url) =>
   inBrowser(url + EMPTY, async (page, { ready, resolves }, browser) => {
-    // The workers start one after another once the cluster is up.
-    await untilInWorkers(page);
-    const workers = page.workers().length;
-    const total = await tabMegabytes(browser);
-    await page.goto('about:blank');
-    await sleep(500);
+    // The cluster boots in the hub, and the other workers only start now.
     const without = await tabMegabytes(browser);
+    await untilInWorkers(page);
+    const workers = page.workers().length - 1;
+    const total = await tabMegabytes(browser);
     return [
       { name: 'page: opening to six Ready nodes', value: ready, unit: 's', goal: '≤ 1.5' },
       { name: 'page: opening to names that resolve', value: resolves, unit: 's', goal: '≤ 2' },
