@@ -1,22 +1,28 @@
-// Each release's page saved the files in its folder, and its `kubarium grade` wrote grades.csv. Never edit them or make them again.
+// Each release's page saved the files in its folder, and its `kubarium grade` wrote the CSV files. The hashes are its `lessonHash` of
+// each bundled text. Never edit these files or make them again.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { gradeFiles } from '../../bin/commands/grade.ts';
 import { programs } from '../../cluster/programs.ts';
 import { checkLesson } from '../../course/check/check.ts';
 import { parseAssignment } from '../../course/homework/assignment.ts';
+import type { Grade, Task } from '../../course/homework/grade.ts';
+import { isVersionOf } from '../../course/homework/hand-in.ts';
 import { gradeWork } from '../../course/homework/replay.ts';
+import { lessonTextFor } from '../../course/kubernetes-version.ts';
 import { readApplication } from '../../drill/application/read.ts';
 import { must } from '../../lib/assert.ts';
 import { unseal } from '../../lib/sealed-text.ts';
 import { parseRecording } from '../../recording/recording.ts';
 import { replayRecording } from '../../recording/replay.ts';
 import { branchesOf } from '../../recording/stored-branches.ts';
+import { BUILD } from '../../sim/build.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import type { Recording } from '../../sim/session.ts';
 import { parseKeptDrills, unsealDrill } from '../../ui/drill/stored-manifests.ts';
+import { parseAttempt, scoreOf, tasksOf } from '../../ui/exam/attempt.ts';
 import { keyOf, parseOwnHandIn } from '../../ui/homework/student-work.ts';
 import { sourceOf } from '../../ui/lessons/address.ts';
 import { parsePlace } from '../../ui/lessons/place.ts';
@@ -26,7 +32,14 @@ import { recordingInLink } from '../../ui/share/run-link.ts';
 import { parseChoice } from '../../ui/widgets/panes/frame.ts';
 
 const PANELS = { sizes: { timeline: 3.25 }, open: { timeline: true } };
+const WORK_PANELS = { sizes: { dock: 6 }, open: { dock: true } };
 const DRILL_SETTINGS = { workers: 2, zones: 1, skip: { length: 7 } };
+const FULL_DRILL_SETTINGS = {
+  ...DRILL_SETTINGS,
+  visits: 5,
+  machineSize: { cpus: 2, memoryGi: 4 },
+  accept: [{ workload: 'shop', failures: ['crash'], reason: 'One replica is enough for now' }],
+};
 const RELEASES = [
   {
     version: '0.3.0',
@@ -37,13 +50,34 @@ const RELEASES = [
   {
     version: '0.4.0',
     solvedBySubmission: { solved: 15, partly: 0 },
-    drillSettings: {
-      ...DRILL_SETTINGS,
-      visits: 5,
-      machineSize: { cpus: 2, memoryGi: 4 },
-      accept: [{ workload: 'shop', failures: ['crash'], reason: 'One replica is enough for now' }],
-    },
-    panels: { ...PANELS, work: { sizes: { dock: 6 }, open: { dock: true } } },
+    drillSettings: FULL_DRILL_SETTINGS,
+    panels: { ...PANELS, work: WORK_PANELS },
+  },
+  {
+    version: '0.9.0',
+    solvedBySubmission: { solved: 2, partly: 0 },
+    drillSettings: FULL_DRILL_SETTINGS,
+    panels: { ...PANELS, sizes: { timeline: 2.25 }, work: WORK_PANELS },
+  },
+];
+/** What the formats that 0.4.0 introduced contain. */
+const RELEASES_WITH_BRANCHES = [
+  {
+    version: '0.4.0',
+    branchName: 'without: power-off worker-2',
+    works: [
+      { hints: { 0: 1 }, shown: [1], place: { steps: 2, stepsDone: 2 } },
+      { shown: [0], place: { steps: 3, stepsDone: 1, cursor: 1 } },
+      { hints: { 0: 1 }, shown: [], place: { steps: 1, stepsDone: 0 } },
+    ],
+  },
+  {
+    version: '0.9.0',
+    branchName: 'before: power-off worker-2',
+    works: [
+      { hints: { 0: 1 }, shown: [], place: { steps: 1, stepsDone: 0 } },
+      { guesses: [['p1-1', 1]], shown: [0], place: { steps: 1, stepsDone: 1 } },
+    ],
   },
 ];
 /** One test replays every lesson of every submission. */
@@ -62,6 +96,33 @@ async function expectSameStory(recording: Recording): Promise<void> {
 }
 
 const exitCodesOf = ({ story }: Recording) => story?.commands.map(({ status }) => status);
+
+/** The grader quotes every cell. File names lose their folder, which depends on where the command ran. */
+function rowsOf(csv: string): string[][] {
+  const rows = csv
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.slice(1, -1).split('","'));
+  return rows.map((row) => row.map((cell) => (cell.endsWith('.json') ? basename(cell) : cell)));
+}
+
+async function gradedRows(paths: readonly string[], grade: (task: Task) => Promise<Grade>): Promise<string[][]> {
+  const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  onTestFinished(() => {
+    log.mockRestore();
+    rmSync(folder, { recursive: true });
+  });
+  const csv = join(folder, 'grades.csv');
+  expect(await gradeFiles([...paths, '--csv', csv], { size: 1, grade: (task) => grade(task) })).toBe(0);
+  return rowsOf(readFileSync(csv, 'utf8'));
+}
+
+/** Later releases may append columns, as 0.4.0 did with the totals. */
+function expectSameGrades(rows: readonly string[][], releasedCsv: string): void {
+  const released = rowsOf(releasedCsv);
+  expect(rows.map((row) => row.slice(0, must(released[0]).length))).toEqual(released);
+}
 
 describe.each(RELEASES)('$version', ({ version, solvedBySubmission, drillSettings, panels }) => {
   const { pathOf, textOf, linkIn } = filesOf(version);
@@ -91,26 +152,11 @@ describe.each(RELEASES)('$version', ({ version, solvedBySubmission, drillSetting
   });
 
   it('submissions keep their grades', { timeout: GRADING_TIMEOUT }, async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
-    const log = vi.spyOn(console, 'log').mockReturnValue();
-    onTestFinished(() => {
-      log.mockRestore();
-      rmSync(folder, { recursive: true });
-    });
-    const csv = join(folder, 'grades.csv');
     const files = ['assignment.json', ...Object.keys(solvedBySubmission).map((name) => `hand-in-${name}.json`)];
-    expect(await gradeFiles([...files.map(pathOf), '--csv', csv], { size: 1, grade: (task) => gradeWork(task) })).toBe(
-      0,
-    );
-    const rows = readFileSync(csv, 'utf8');
-    // 0.3.0 had no column of totals.
-    const totals = /,"(Total solved|\d+)"(?=\r?$)/gm;
-    const comparable = (text: string): string => text.replace(totals, '').replace(/,"[^"]*\.json"|\r/g, '');
-    expect(comparable(rows)).toBe(comparable(textOf('grades.csv')));
-    expect([...rows.matchAll(totals)].map(([, cell]) => cell)).toEqual([
-      'Total solved',
-      ...Object.values(solvedBySubmission).map(String),
-    ]);
+    const rows = await gradedRows(files.map(pathOf), gradeWork);
+    expectSameGrades(rows, textOf('grades.csv'));
+    const totalColumn = must(rows[0]).indexOf('Total solved');
+    expect(rows.slice(1).map((row) => Number(row[totalColumn]))).toEqual(Object.values(solvedBySubmission));
   });
 
   it('a drill opens from its link and from the browser, with its drill file', async () => {
@@ -124,30 +170,17 @@ describe.each(RELEASES)('$version', ({ version, solvedBySubmission, drillSetting
   });
 });
 
-describe('only 0.4.0', () => {
-  const { textOf, linkIn } = filesOf('0.4.0');
+describe.each(RELEASES_WITH_BRANCHES)('$version', ({ version, branchName, works }) => {
+  const { textOf, linkIn } = filesOf(version);
 
   it('a file and an autosave keep a second branch, which tells its own story', async () => {
     const file = parseRecording(textOf('run.kubarium.json'));
     const { branches } = branchesOf(file);
-    expect(branches).toMatchObject([
-      { id: 'A' },
-      { id: 'B', name: 'without: power-off worker-2', from: { branch: 'A' } },
-    ]);
+    expect(branches).toMatchObject([{ id: 'A' }, { id: 'B', name: branchName, from: { branch: 'A' } }]);
     const autosave = parseSavedRun(JSON.parse(textOf('autosave.json')));
     expect(autosave?.recording).toMatchObject({ otherBranches: must(file.otherBranches) });
     const { recording } = must(branches[1]);
     expect(recording.story?.commands.at(-1)).toMatchObject({ line: expect.stringContaining('NotReady'), status: 1 });
-    await expectSameStory(recording);
-  });
-
-  // A story has exit codes but no output, so these runs check their own results with `grep`, `wait` and `rollout status`.
-  it.each([
-    ['a dropped and a downloaded chart are installed, upgraded and rolled back', 'helm', 14],
-    ['the cluster survives losing an API server, an etcd member and a control plane machine', 'control-plane', 19],
-  ])('%s', async (_title, name, commands) => {
-    const recording = parseRecording(textOf(`${name}.kubarium.json`));
-    expect(recording.story?.commands).toHaveLength(commands);
     await expectSameStory(recording);
   });
 
@@ -160,11 +193,7 @@ describe('only 0.4.0', () => {
     const [key, text] = must(Object.entries<string>(JSON.parse(textOf('homework.json')))[0]);
     const homework = parseOwnHandIn(text);
     expect(keyOf(homework)).toBe(key);
-    expect(homework.works.filter((work) => work !== null)).toMatchObject([
-      { hints: { 0: 1 }, shown: [1], place: { steps: 2, stepsDone: 2 } },
-      { shown: [0], place: { steps: 3, stepsDone: 1, cursor: 1 } },
-      { hints: { 0: 1 }, shown: [], place: { steps: 1, stepsDone: 0 } },
-    ]);
+    expect(homework.works.filter((work) => work !== null)).toMatchObject(works);
   });
 
   it('a drill of a packed chart keeps its values file and its overrides', async () => {
@@ -177,8 +206,91 @@ describe('only 0.4.0', () => {
   });
 });
 
-it('a link from the builder of 0.7.0 builds the same cluster from bare machines', async () => {
-  const recording = must(recordingInLink(filesOf('0.7.0').linkIn('builder-link.txt')));
+describe('an exam of 0.9.0', () => {
+  const { pathOf, textOf, linkIn } = filesOf('0.9.0');
+  const assignment = () => parseAssignment(textOf('exam-assignment.json'));
+
+  function attemptIn(file: string) {
+    const stored: Record<string, string> = JSON.parse(textOf(file));
+    return parseAttempt(must(stored[keyOf({ assignment: assignment(), name: 'Student A', studentId: '1001' })]));
+  }
+
+  it('opens from its link with its time limit and points', () => {
+    const sealed = must(linkIn('exam-assignment-link.txt').get('assignment') ?? undefined);
+    expect(parseAssignment(unseal(sealed, { maxBytes: 1e6 }))).toEqual(assignment());
+    expect(assignment()).toMatchObject({
+      exam: { name: 'ckad', minutes: 30 },
+      askFor: 'id',
+      scoring: { points: [10, 10, 10] },
+    });
+  });
+
+  it('keeps the flag, the draft and the points of a partly solved task', async () => {
+    const attempt = attemptIn('exam-in-progress.json');
+    expect(attempt.answers).toMatchObject([
+      { isFlagged: true, saved: { drafts: [['/home/user/notes.txt', 'unfinished']] } },
+      {},
+      { saved: { drafts: [] } },
+    ]);
+    const { text } = must(tasksOf(attempt)[0]);
+    const { work } = must(attempt.answers[0]?.saved);
+    const { score } = await gradeWork({ assignment: attempt.assignment, index: 0, student: attempt.name, text, work });
+    expect(score).toMatchObject({ points: 3, maxPoints: 6 });
+    expect(score?.criteria.map(({ isMet }) => isMet)).toEqual([true, true, false, false]);
+  });
+
+  it('keeps its score after it has ended', () => {
+    const attempt = attemptIn('exam-scored.json');
+    expect(attempt.answers.map(({ grade }) => grade?.kind)).toEqual(['partial', undefined, 'alone']);
+    expect(scoreOf(attempt).percent).toBeCloseTo(58.33);
+  });
+
+  it('gives its submission the same points', { timeout: GRADING_TIMEOUT }, async () => {
+    // The grader leaves a partial score from another build to the teacher, so the runs are graded as if this build had made them.
+    const gradeAsOwn = ({ work, ...task }: Task) =>
+      gradeWork({ ...task, work: { ...work, recording: { ...work.recording, build: BUILD } } });
+    const rows = await gradedRows(['exam-assignment.json', 'exam-hand-in.json'].map(pathOf), gradeAsOwn);
+    expectSameGrades(rows, textOf('exam-grades.csv'));
+  });
+});
+
+describe('work on the wording of 0.9.0 still counts', () => {
+  const { textOf } = filesOf('0.9.0');
+
+  function expectAccepted(hashes: Record<string, string>, currentText: (name: string) => string): void {
+    const lost = Object.entries(hashes).filter(([name, hash]) => !isVersionOf(currentText(name), hash));
+    expect(lost, 'add each hash to "replaces"').toEqual([]);
+  }
+
+  it.each(['1.35', '1.36'] as const)('in lessons on Kubernetes %s', (version) => {
+    const hashes = JSON.parse(textOf('lesson-hashes.json'))[version];
+    expectAccepted(hashes, (name) => lessonTextFor(readFileSync(`src/lessons/${name}`, 'utf8'), version));
+  });
+
+  it('in exam tasks', () => {
+    const hashes = JSON.parse(textOf('exam-task-hashes.json'));
+    expectAccepted(hashes, (name) => readFileSync(`src/exam-tasks/${name}`, 'utf8'));
+  });
+});
+
+// A story has exit codes but no output, so these runs check their own results with `grep`, `wait` and `rollout status`.
+it.each([
+  ['0.4.0', 'a dropped and a downloaded chart are installed, upgraded and rolled back', 'helm', 14],
+  [
+    '0.4.0',
+    'the cluster survives losing an API server, an etcd member and a control plane machine',
+    'control-plane',
+    19,
+  ],
+  ['0.9.0', 'kubeadm upgrades a control plane machine and a worker from 1.35 to 1.36', 'upgrade', 15],
+])('%s: %s', async (version, _title, name, commands) => {
+  const recording = parseRecording(filesOf(version).textOf(`${name}.kubarium.json`));
+  expect(recording.story?.commands).toHaveLength(commands);
+  await expectSameStory(recording);
+});
+
+it.each(['0.7.0', '0.9.0'])('a builder link of %s builds the same cluster from bare machines', async (version) => {
+  const recording = must(recordingInLink(filesOf(version).linkIn('builder-link.txt')));
   expect(recording.topology).toMatchObject({ bare: true, wiring: 'local' });
   expect(recording.story?.commands.at(-1)).toMatchObject({ line: expect.stringMatching(/^visit /), status: 0 });
   await expectSameStory(recording);
