@@ -34,12 +34,16 @@ export function fileSize(text: string): number {
   return isSparse(text) ? Number(text.slice(SPARSE.length)) : text.length;
 }
 
-export function diskSpace(files: Iterable<readonly [string, string]>, full: boolean): DiskSpace {
+/** The room that a file takes on the machine's own disk. */
+export function allocatedBytes(path: string, text: string): number {
+  if (text === '' || path.startsWith(KERNEL_FILES) || path.startsWith(ATTACHED_DISKS)) return 0;
+  // Users can write a sparse file's header themselves, and an absurd size must not spoil a running total.
+  return Math.ceil(Math.min(Math.max(fileSize(text) || 0, 0), DISK_SIZE) / BLOCK) * BLOCK;
+}
+
+export function diskSpace(fileBytes: number, full: boolean): DiskSpace {
   const usable = DISK_SIZE - RESERVED;
-  let used = SYSTEM_SIZE;
-  for (const [path, text] of files)
-    if (!path.startsWith(KERNEL_FILES) && !path.startsWith(ATTACHED_DISKS))
-      used += Math.ceil(fileSize(text) / BLOCK) * BLOCK;
+  let used = SYSTEM_SIZE + fileBytes;
   if (full || used > usable) used = usable;
   return { size: DISK_SIZE, used, available: usable - used };
 }

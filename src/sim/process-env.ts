@@ -20,7 +20,7 @@ import type {
   MachineControl,
   Micros,
 } from './env.ts';
-import { compareStrings } from '../lib/order.ts';
+import type { FileMirror } from './file-mirror.ts';
 import { createResources } from './process-resources.ts';
 import type { ChildState, EndState, FilesEvent, ProcessState } from './process-state.ts';
 import type { HostServices } from './services.ts';
@@ -44,7 +44,7 @@ export function createEnv(
   state: ProcessState,
   { random, choices }: Pick<Env, 'random' | 'choices'>,
   args: JsonObject,
-  files: Map<string, string>,
+  files: FileMirror,
   adopted: readonly Child[],
   host: EnvHost,
 ): Env {
@@ -201,12 +201,8 @@ function createDeferred<T>(state: ProcessState, host: EnvHost, cause: string | u
   };
 }
 
-/** The times of the last writes to a group's files. */
-const times = new WeakMap<Map<string, string>, Map<string, Micros>>();
-
-function createDisk(state: ProcessState, files: Map<string, string>, now: () => Micros): Disk {
-  const modified = times.get(files) ?? new Map<string, Micros>();
-  times.set(files, modified);
+function createDisk(state: ProcessState, files: FileMirror, now: () => Micros): Disk {
+  const modified = files.modifiedAt;
   const emit = (op: DiskOp): void => {
     if (op.op === 'write' || op.op === 'append') modified.set(op.path, now());
     else modified.delete(op.path);
@@ -218,14 +214,10 @@ function createDisk(state: ProcessState, files: Map<string, string>, now: () => 
     get full() {
       return state.diskFull;
     },
-    space: () => diskSpace(files, state.diskFull),
+    space: () => diskSpace(files.usedBytes, state.diskFull),
     read: (path) => files.get(path),
     modifiedAt: (path) => modified.get(path),
-    list(prefix) {
-      const found: string[] = [];
-      for (const path of files.keys()) if (path.startsWith(prefix)) found.push(path);
-      return found.sort(compareStrings);
-    },
+    list: (prefix) => files.list(prefix),
     write(path, text, where) {
       if (where !== 'memory' && !hasRoom(text.length - (files.get(path)?.length ?? 0))) return false;
       if (state.dead) return true;

@@ -2,6 +2,7 @@ import { AssertionError } from '../lib/assert.ts';
 import { createChoices } from './choices.ts';
 import { digestOf } from './effect-digest.ts';
 import type { Child, Choices, ConnectionHandlers, ProgramTable } from './env.ts';
+import { FileMirror } from './file-mirror.ts';
 import { createCollector } from './placement/collector.ts';
 import { createChild, createEnd, createEnv, tellChild, type EnvHost } from './process-env.ts';
 import { changeUsage } from './process-resources.ts';
@@ -15,7 +16,7 @@ export type Hop = () => Promise<void>;
 type OpenResult = { -readonly [Key in keyof EventResult]: EventResult[Key] };
 
 interface Mirror {
-  readonly files: Map<string, string>;
+  readonly files: FileMirror;
   readonly usage: UsageMirror;
 }
 
@@ -152,7 +153,7 @@ export class ProcessRunner {
     const shared = this.#mirrors.get(group);
     if (shared !== undefined && files === undefined) return shared;
     const usage = { before: new Map(), latest: new Map(), from: 0 };
-    const made = { files: new Map(Object.entries(files ?? {})), usage };
+    const made = { files: new FileMirror(files ?? {}), usage };
     this.#mirrors.set(group, made);
     return made;
   }

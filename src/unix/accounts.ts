@@ -1,4 +1,5 @@
 // The users and groups of /etc/passwd and /etc/group.
+import { memoize } from '../lib/memoize.ts';
 import type { User } from './attributes.ts';
 import { userlandIn, type Userland } from './userland.ts';
 
@@ -60,11 +61,14 @@ const ACCOUNTS: Readonly<Record<Userland, AccountFiles>> = {
 };
 
 /** The fields of each line: name, password, number and more. */
-export const accountsIn = (text: string): string[][] =>
-  text
-    .split('\n')
-    .filter((line) => line !== '')
-    .map((line) => line.split(':'));
+export const accountsIn = memoize(
+  (text): readonly (readonly string[])[] =>
+    text
+      .split('\n')
+      .filter((line) => line !== '')
+      .map((line) => line.split(':')),
+  50,
+);
 
 /** Finds a user or a group by its name or number. */
 export const accountOf = (text: string, wanted: string): readonly string[] | undefined =>

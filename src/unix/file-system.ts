@@ -448,6 +448,7 @@ function contentsOf(stored: string): string {
 
 /** An absolute path without `.`, `..` and double slashes. */
 export function resolvePath(cwd: string, path: string): string {
+  if (path.startsWith('/') && !/\/\.{0,2}(?:\/|$)/.test(path)) return path;
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {
     if (part === '' || part === '.') continue;

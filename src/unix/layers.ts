@@ -95,7 +95,6 @@ export class Layers {
     if (this.#disk.read(`${host}/${DIRECTORY_MARK}`) !== undefined) return true;
     const ofImage = this.mountOf(path) === undefined && !this.#isWhitedOut(path);
     if (ofImage && STANDARD_DIRECTORIES.has(path)) return true;
-    // The disk has no directories, so the search for a prefix reads all its paths.
     if (this.#disk.list(`${host}/`).length > 0) return true;
     return ofImage && [...this.#lower.keys()].some((file) => file.startsWith(prefix));
   }

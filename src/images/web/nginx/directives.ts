@@ -46,6 +46,9 @@ const tokensOf = memoize((text): readonly Token[] => {
   return found;
 }, 50);
 
+/** Servers share the directives of a file that includes no others, such as mime.types. */
+const parsed = new WeakMap<readonly Token[], { path: string; context: string; directives: readonly Directive[] }>();
+
 /** Their lines are values, not directives. */
 export const TABLES = new Set(['types', 'map', 'geo', 'split_clients', 'charset_map', 'acme_issuer', 'otel_exporter']);
 
@@ -69,6 +72,8 @@ function readFile(fs: FileSystem, path: string, context: string, place?: string)
     throw new ConfigurationError(`open() "${path}" failed (2: No such file or directory)${where}`);
   }
   const tokens = tokensOf(fs.read(path));
+  const known = parsed.get(tokens);
+  if (known?.path === path && known.context === context) return known.directives;
   let index = 0;
 
   const readBlock = (parent: string, isOuter: boolean): readonly Directive[] => {
@@ -99,7 +104,9 @@ function readFile(fs: FileSystem, path: string, context: string, place?: string)
     if (!isOuter) throw new ConfigurationError(`unexpected end of file, expecting "}" in ${end}`);
     return found;
   };
-  return readBlock(context, true);
+  const directives = readBlock(context, true);
+  if (!tokens.some(({ text }) => text === 'include')) parsed.set(tokens, { path, context, directives });
+  return directives;
 }
 
 function check(name: string, words: readonly string[], hasBlock: boolean, parent: string, at: string): void {
