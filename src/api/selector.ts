@@ -35,7 +35,8 @@ export function matchesLabels(selector: Selector, labels: Labels | undefined): b
 
 /** Whether the labels include every pair, as a Service selects. An empty set matches everything. */
 export function includesLabels(set: Labels, labels: Labels | undefined): boolean {
-  return Object.entries(set).every(([key, value]) => valueOf(labels ?? {}, key) === value);
+  for (const key in set) if (labels === undefined || valueOf(labels, key) !== set[key]) return false;
+  return true;
 }
 
 function valueOf(labels: Labels, key: string): string | undefined {

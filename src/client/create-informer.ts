@@ -139,6 +139,12 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
     logError(env, 'reflector.go:204', 'Failed to watch', shown, { logger: 'UnhandledError', reflector, type });
   }
 
+  /** A separate function, because `reflect` would keep the list in memory for as long as it watches. */
+  async function relist(from: string): Promise<void> {
+    const list = await client.list(resource, { ...options, resourceVersion: from });
+    replaceAll(list.items, list.metadata.resourceVersion);
+  }
+
   async function reflect(): Promise<void> {
     const backoff = createBackoff(env, random);
     let listed = false;
@@ -146,8 +152,7 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
     while (!stopped) {
       try {
         if (!listed) {
-          const list = await client.list(resource, { ...options, resourceVersion: from });
-          replaceAll(list.items, list.metadata.resourceVersion);
+          await relist(from);
           listed = true;
         }
         if (!(await watch())) await env.sleep(backoff());
@@ -176,10 +181,8 @@ export const createInformer: CreateInformer = <T extends KubeObject>(
     },
     get: (key) => cache.get(key),
     list({ namespace, labels } = {}) {
-      const range = namespace === undefined ? cache.range() : cache.range(`${namespace}/`, `${namespace}0`);
-      const found: T[] = [];
-      for (const [, object] of range) if (labels === undefined || hasLabels(object, labels)) found.push(object);
-      return found;
+      const found = namespace === undefined ? cache.valuesIn() : cache.valuesIn(`${namespace}/`, `${namespace}0`);
+      return labels === undefined ? found : found.filter((object) => hasLabels(object, labels));
     },
     byIndex: (index, value) => indexes.find(index, value),
     addIndex: (index, of) => indexes.add(index, of, cache),

@@ -29,7 +29,7 @@ export function createIndexes<T>(): Indexes<T> {
         if (object !== undefined) for (const value of values) insert(byValue, key, value, object);
       }
     },
-    find: (name, value) => [...(indexes.get(name)?.byValue.get(value)?.values() ?? [])],
+    find: (name, value) => indexes.get(name)?.byValue.get(value)?.valuesIn() ?? [],
   };
 }
 

@@ -69,6 +69,7 @@ describe('SortedMap', () => {
           expect(map.size).toBe(keys.length);
           const inRange = keys.filter((k) => k >= from && k < to);
           expect([...map.range(from, to)].map(([k]) => k)).toEqual(inRange);
+          expect(map.valuesIn(from, to)).toEqual(inRange.map((k) => `v${k}`));
           expect(map.count(from, to)).toBe(inRange.length);
           expect(map.ceiling(from)?.[0]).toBe(keys.find((k) => k >= from));
           expect(map.floor(from)?.[0]).toBe(keys.findLast((k) => k <= from));

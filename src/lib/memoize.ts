@@ -1,3 +1,5 @@
+import { copyOf } from './copy-text.ts';
+
 /** Remembers the results of a pure function of a text. Forgets all of them at the limit. */
 export function memoize<T>(of: (text: string) => T, limit = 1000): (text: string) => T {
   const known = new Map<string, T>();
@@ -15,12 +17,8 @@ export function memoize<T>(of: (text: string) => T, limit = 1000): (text: string
 export function memoizeWeakly<K extends object, T>(of: (key: K) => T): (key: K) => T {
   const known = new WeakMap<K, T>();
   return (key) => {
-    if (!known.has(key)) known.set(key, of(key));
-    return known.get(key) as T;
+    let result = known.get(key);
+    if (result === undefined && !known.has(key)) known.set(key, (result = of(key)));
+    return result as T;
   };
-}
-
-/** Engines keep the whole text of a part. A part that is remembered must not do that. */
-function copyOf(part: string): string {
-  return ` ${part}`.slice(1);
 }

@@ -105,6 +105,20 @@ export class SortedMap<K extends string | number, V> {
     }
   }
 
+  /** The values of `range`, without comparing each key. */
+  valuesIn(from?: K, to?: K): V[] {
+    const values: V[] = [];
+    let start = from === undefined ? 0 : this.#rank(from);
+    let end = this.#rank(to);
+    for (const keys of this.#chunks) {
+      for (let i = Math.max(0, start); i < Math.min(end, keys.length); i++)
+        values.push(this.#values.get(keys[i] as K) as V);
+      start -= keys.length;
+      end -= keys.length;
+    }
+    return values;
+  }
+
   /** Number of keys with `from <= key < to`. It does not visit each key. */
   count(from?: K, to?: K): number {
     return Math.max(0, this.#rank(to) - (from === undefined ? 0 : this.#rank(from)));

@@ -4,7 +4,9 @@ import { isPodReady } from '../../api/pods.ts';
 import type { DiscoveryEndpointPort, Endpoint, EndpointSlice, Pod, Service } from '../../api/types.gen.ts';
 import { EndpointSlices, Nodes } from '../../client/resources.ts';
 import { deepEqual, stableStringify } from '../../lib/json.ts';
+import { memoize, memoizeWeakly } from '../../lib/memoize.ts';
 import { sortedStrings } from '../../lib/order.ts';
+import { remembered } from '../../lib/remembered.ts';
 import type { Cache } from '../../client/controller/cache.ts';
 import type { Write } from '../../client/controller/controller.ts';
 import { isGone, isNamespaceTerminating } from '../../client/controller/refusals.ts';
@@ -15,6 +17,8 @@ import {
   findPort,
   hasEndpoint,
   isHeadless,
+  isUpToDate,
+  perServicePod,
   podIp,
 } from './service-pods.ts';
 import { hasAutomaticTopology, ZONE, zonesOf } from './topology-hints.ts';
@@ -93,27 +97,36 @@ function hintEvents(
     : [];
 }
 
+/** A Pod's part of the slices. The zone is a label of its Node, so that can change while the Pod stays the same. */
+const memberOf = perServicePod((service, pod) => {
+  if (!hasEndpoint(pod, true)) return undefined;
+  const ports = portsOf(service, pod);
+  const endpointIn = remembered((zone: string | undefined) => endpointOf(service, pod, zone));
+  return { ports, key: portsKey(ports), endpointIn };
+});
+
 function desired(service: Service, pods: readonly Pod[], cache: Cache): ReadonlyMap<string, Group> {
   const groups = new Map<string, Group>();
+  const member = memberOf(service);
+  const labelsOfNode = memoize((name) => cache.get(Nodes, name)?.metadata.labels);
   for (const pod of pods) {
-    if (!hasEndpoint(pod, true)) continue;
-    const ports = portsOf(service, pod);
-    const key = portsKey(ports);
-    const group = groups.get(key) ?? { ports, endpoints: new Map<string, Endpoint>() };
-    const endpoint = endpointOf(service, pod, cache);
+    const found = member(pod);
+    if (found === undefined) continue;
+    const { ports, key, endpointIn } = found;
+    let group = groups.get(key);
+    if (group === undefined) groups.set(key, (group = { ports, endpoints: new Map() }));
+    const endpoint = endpointIn(labelsOfNode(pod.spec.nodeName ?? '')?.[ZONE]);
     group.endpoints.set(identityOf(endpoint), endpoint);
-    groups.set(key, group);
   }
   return groups;
 }
 
-function endpointOf(service: Service, pod: Pod, cache: Cache): Endpoint {
+function endpointOf(service: Service, pod: Pod, zone: string | undefined): Endpoint {
   const serving = isPodReady(pod);
   const terminating = pod.metadata.deletionTimestamp !== undefined;
   const ready = service.spec.publishNotReadyAddresses === true || (serving && !terminating);
   const { name, namespace, uid } = pod.metadata;
   const { nodeName } = pod.spec;
-  const zone = nodeName === undefined ? undefined : cache.get(Nodes, nodeName)?.metadata.labels?.[ZONE];
   const hostname = endpointHostname(pod, service);
   return {
     addresses: [podIp(pod)],
@@ -155,9 +168,9 @@ function portsKey(ports: readonly DiscoveryEndpointPort[]): string {
 }
 
 /** Two endpoints with the same addresses and target are the same endpoint. */
-function identityOf({ addresses, targetRef, hostname }: Endpoint): string {
-  return stableStringify([addresses, targetRef?.namespace, targetRef?.name, hostname]);
-}
+const identityOf = memoizeWeakly(({ addresses, targetRef, hostname }: Endpoint): string =>
+  JSON.stringify([addresses, targetRef?.namespace, targetRef?.name, hostname]),
+);
 
 /**
  * Updates the existing slices of a set of ports. New endpoints go into slices that change anyway, then into a slice with room, then into
@@ -168,13 +181,16 @@ function fillGroup(service: Service, group: Group, slices: readonly EndpointSlic
   const changed: EndpointSlice[] = [];
   const unchanged: EndpointSlice[] = [];
   for (const slice of slices) {
-    const kept = (slice.endpoints ?? []).flatMap((endpoint) => {
+    const kept: Endpoint[] = [];
+    let isSame = true;
+    for (const endpoint of slice.endpoints ?? []) {
       const id = identityOf(endpoint);
       const wanted = left.get(id);
       left.delete(id);
-      return wanted === undefined ? [] : [wanted];
-    });
-    if (deepEqual(kept, slice.endpoints ?? []) && hasLabels(service, slice)) unchanged.push(slice);
+      if (wanted !== undefined) kept.push(wanted);
+      isSame &&= wanted !== undefined && isUpToDate(endpoint, wanted);
+    }
+    if (isSame && hasLabels(service, slice)) unchanged.push(slice);
     else if (kept.length === 0 && slices.length > 0) changes.remove.push(slice);
     else changed.push({ ...slice, endpoints: kept });
   }

@@ -4,6 +4,8 @@ import { includesLabels } from '../../api/selector.ts';
 import type { KubeObject, Pod, Service, ServicePort } from '../../api/types.gen.ts';
 import type { Key } from '../../client/contract.ts';
 import { Pods, Services } from '../../client/resources.ts';
+import { deepEqual } from '../../lib/json.ts';
+import { memoizeWeakly } from '../../lib/memoize.ts';
 import { formatNanoTime, parseTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Cache } from '../../client/controller/cache.ts';
@@ -14,6 +16,25 @@ export const HEADLESS = 'service.kubernetes.io/headless';
 export function selectedPods(service: Service, cache: Cache): readonly Pod[] {
   const selector = service.spec.selector ?? {};
   return cache.list(Pods, service.metadata.namespace).filter((pod) => includesLabels(selector, pod.metadata.labels));
+}
+
+/**
+ * Remembers what `derive` returns for each version of a Service and of a Pod. A change to one Pod wakes both controllers, and they would
+ * otherwise rebuild the endpoints of all the others.
+ */
+export function perServicePod<T>(derive: (service: Service, pod: Pod) => T): (service: Service) => (pod: Pod) => T {
+  return memoizeWeakly((service: Service) => memoizeWeakly((pod: Pod) => derive(service, pod)));
+}
+
+/** The last desired value that was found equal to each stored one. */
+const matches = new WeakMap<object, object>();
+
+/** Works as `deepEqual`, but compares the same two objects only once. */
+export function isUpToDate(stored: object, desired: object): boolean {
+  if (matches.get(stored) === desired) return true;
+  if (!deepEqual(stored, desired)) return false;
+  matches.set(stored, desired);
+  return true;
 }
 
 /** Services that select the pod, before or after its change. */
@@ -70,7 +91,8 @@ export function findPort(pod: Pod, port: ServicePort): number | undefined {
 
 export interface TriggerTimes {
   readonly service: Micros;
-  readonly pods: ReadonlyMap<string, Micros>;
+  /** In key order. */
+  readonly pods: readonly Pod[];
 }
 
 /** Models endpointslice/util TriggerTimeTracker: the earliest change since the last look that may have led to this one. */
@@ -80,16 +102,24 @@ export function triggerTime(
   last: TriggerTimes | undefined,
 ): { readonly times: TriggerTimes; readonly trigger: string | undefined } {
   const changed: Micros[] = [];
-  const times = new Map<string, Micros>();
+  const previous = last?.pods ?? [];
+  let next = 0;
   for (const pod of pods) {
-    const ready = pod.status?.conditions?.find((condition) => condition.type === 'Ready');
-    const at = parseTime(ready?.lastTransitionTime ?? '');
-    if (at === undefined) continue;
-    times.set(pod.metadata.name, at);
-    if (at > (last?.pods.get(pod.metadata.name) ?? 0)) changed.push(at);
+    const { name } = pod.metadata;
+    // Both lists are sorted, so this skips the Pods that are gone.
+    let old = previous[next];
+    while (old !== undefined && old !== pod && old.metadata.name < name) old = previous[++next];
+    if (old?.metadata.name === name) next++;
+    else old = undefined;
+    if (old !== pod && readyTransition(pod) > readyTransition(old)) changed.push(readyTransition(pod));
   }
   const created = parseTime(service.metadata.creationTimestamp ?? '') ?? 0;
   if (created > (last?.service ?? 0)) changed.push(created);
   const trigger = changed.length === 0 ? undefined : formatNanoTime(Math.min(...changed));
-  return { times: { service: created, pods: times }, trigger };
+  return { times: { service: created, pods }, trigger };
+}
+
+function readyTransition(pod: Pod | undefined): Micros {
+  const ready = pod?.status?.conditions?.find((condition) => condition.type === 'Ready');
+  return parseTime(ready?.lastTransitionTime ?? '') ?? 0;
 }

@@ -23,6 +23,8 @@ import {
   hasEndpoint,
   hasSelector,
   isHeadless,
+  isUpToDate,
+  perServicePod,
   podIp,
   selectedPods,
   servicesOfPod,
@@ -131,7 +133,7 @@ function endpointsFor(
 function isUnchanged(current: EndpointsObject | undefined, wanted: EndpointsObject): boolean {
   return (
     current !== undefined &&
-    deepEqual(current.subsets ?? [], wanted.subsets ?? []) &&
+    isUpToDate(current.subsets ?? [], wanted.subsets ?? []) &&
     deepEqual(current.metadata.labels ?? {}, wanted.metadata.labels ?? {}) &&
     current.metadata.annotations?.[OVER_CAPACITY] === wanted.metadata.annotations?.[OVER_CAPACITY]
   );
@@ -139,24 +141,39 @@ function isUnchanged(current: EndpointsObject | undefined, wanted: EndpointsObje
 
 interface Placed {
   readonly ports: readonly EndpointPort[];
+  readonly portsKey: string;
   readonly address: EndpointAddress;
   readonly ready: boolean;
 }
 
+/** Undefined if the Endpoints don't list the Pod. */
+const placedIn = perServicePod((service, pod): Placed | undefined => {
+  const tolerant = service.spec.publishNotReadyAddresses === true;
+  if (!hasEndpoint(pod, tolerant)) return undefined;
+  const ready = tolerant || isPodReady(pod);
+  if (!ready && !mayBecomeReady(pod)) return undefined;
+  const ports = portsOf(service, pod);
+  if (ports.length === 0 && !(isHeadless(service) && (service.spec.ports ?? []).length === 0)) return undefined;
+  return { ports, portsKey: stableStringify(ports), address: addressOf(service, pod), ready };
+});
+
+/** Most changes concern Pods that have no address yet, and leave the subsets as they were. */
+const lastSubsets = new WeakMap<Service, { placed: readonly Placed[]; subsets: readonly EndpointSubset[] }>();
+
 /** Addresses with the same ports share a subset. Models RepackSubsets of pkg/api/v1/endpoints. */
 function subsetsOf(service: Service, pods: readonly Pod[]): readonly EndpointSubset[] {
-  const tolerant = service.spec.publishNotReadyAddresses === true;
+  const placed = pods.map(placedIn(service)).filter((entry) => entry !== undefined);
+  const last = lastSubsets.get(service);
+  if (last !== undefined && deepEqual(last.placed, placed)) return last.subsets;
   const groups = new Map<string, Placed[]>();
-  for (const pod of pods) {
-    if (!hasEndpoint(pod, tolerant)) continue;
-    const ready = tolerant || isPodReady(pod);
-    if (!ready && !mayBecomeReady(pod)) continue;
-    const placed: Placed = { ports: portsOf(service, pod), address: addressOf(service, pod), ready };
-    if (placed.ports.length === 0 && !(isHeadless(service) && (service.spec.ports ?? []).length === 0)) continue;
-    const key = stableStringify(placed.ports);
-    groups.set(key, [...(groups.get(key) ?? []), placed]);
+  for (const entry of placed) {
+    const group = groups.get(entry.portsKey);
+    if (group === undefined) groups.set(entry.portsKey, [entry]);
+    else group.push(entry);
   }
-  return sortedStrings(groups.keys()).map((key) => subsetOf(groups.get(key) ?? []));
+  const subsets = sortedStrings(groups.keys()).map((key) => subsetOf(groups.get(key) ?? []));
+  lastSubsets.set(service, { placed, subsets });
+  return subsets;
 }
 
 /** A finished pod that will not restart is not listed at all. */
