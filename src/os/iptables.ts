@@ -160,7 +160,7 @@ export function iptables(argv: readonly string[], tables: Tables, traffic: Traff
     const change = changedChain(chain, command, words);
     if (typeof change === 'string')
       return { stdout: '', stderr: `${change}\n`, code: change.startsWith('iptables:') ? 1 : 2 };
-    return { stdout: '', stderr: '', code: 0, changes: { [table]: { [chainName]: change } } };
+    return { stdout: '', stderr: '', code: 0, changes: { [table]: { [chainName]: { edited: change } } } };
   }
   if (command === '-F') {
     const flushed = Object.fromEntries(selected.map((name) => [name, { ...chains[name], rules: [] }]));

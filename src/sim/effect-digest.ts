@@ -1,7 +1,11 @@
+import { copyOf } from '../lib/copy-text.ts';
+import { changesText } from './table-changes.ts';
 import { TraceHash } from './trace-hash.ts';
 import type { Effect } from './wire.ts';
 
 const hash = new TraceHash();
+/** A shorter text takes less memory in one piece than as a concatenation. */
+const MIN_SHARED_LENGTH = 600;
 
 /**
  * A number for the effects of one event, which the kernel adds to the trace hash. The thread of the process computes it, so the hub never
@@ -43,7 +47,7 @@ function addEffect(effect: Exclude<Effect, { kind: 'note' | 'step' | 'join' | 'c
     case 'disk':
       hash.text(effect.op.path);
       if (effect.op.op === 'rename') hash.text(effect.op.to);
-      else if (effect.op.op !== 'remove') hash.text(effect.op.text);
+      else if (effect.op.op !== 'remove') addFileText(effect.op.text);
       return hash.text(effect.op.op);
     case 'print':
     case 'give':
@@ -72,7 +76,7 @@ function addEffect(effect: Exclude<Effect, { kind: 'note' | 'step' | 'join' | 'c
     case 'machine':
       return hash.text(JSON.stringify(effect.order));
     case 'restore':
-      return hash.text(JSON.stringify(effect.changes));
+      return hash.text(changesText(effect.changes));
     case 'track':
       return hash.number(effect.max);
     case 'route':
@@ -99,4 +103,9 @@ function addEffect(effect: Exclude<Effect, { kind: 'note' | 'step' | 'join' | 'c
     case 'inspect':
       return hash.number(effect.id);
   }
+}
+
+/** The disk keeps this text, which may share its parts with other files, as the logs of etcd's members do. */
+function addFileText(text: string): void {
+  hash.text(text.length < MIN_SHARED_LENGTH ? text : copyOf(text));
 }

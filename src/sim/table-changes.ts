@@ -1,3 +1,4 @@
+import { memoizeWeakly } from '../lib/memoize.ts';
 import type { Chain, ChainChange, Rule, TableChanges, Tables } from './env.ts';
 
 /** The chains that each table of the kernel has from the start. */
@@ -34,16 +35,39 @@ function changedChain(old: Chain | undefined, change: ChainChange): Chain | unde
   if (change === null) return undefined;
   if ('rules' in change) return old !== undefined && isSame(old, change) ? old : change;
   const chain = old ?? EMPTY;
+  if ('edited' in change) {
+    const unused = [...chain.rules];
+    const rules = change.edited.rules.flatMap((rule) => {
+      const at = unused.findIndex((other) => isSame(rule, other));
+      return at < 0 ? [{ ...rule }] : unused.splice(at, 1);
+    });
+    return { ...change.edited, rules };
+  }
   if ('without' in change) {
     const rules = chain.rules.filter((rule) => !change.without.some((other) => isSame(rule, other)));
     return rules.length === chain.rules.length ? old : { ...chain, rules };
   }
   const wanted = 'first' in change ? change.first : change.last;
-  const missing = wanted.filter((rule) => !chain.rules.some((other) => isSame(rule, other)));
+  // Counters belong to rule objects, and a program may add the same object to several chains.
+  const missing = wanted
+    .filter((rule) => !chain.rules.some((other) => isSame(rule, other)))
+    .map((rule) => ({ ...rule }));
   if (missing.length === 0) return old;
   return { ...chain, rules: 'first' in change ? [...missing, ...chain.rules] : [...chain.rules, ...missing] };
 }
 
+/** Equals `JSON.stringify(changes)`. Most chains of a change are the same objects as last time, and on the other machines. */
+export function changesText(changes: TableChanges): string {
+  return recordText(changes, (chains) => recordText(chains, (change) => (change === null ? 'null' : textOf(change))));
+}
+
+function recordText<T>(record: Readonly<Record<string, T>>, valueText: (value: T) => string): string {
+  const members = Object.keys(record).map((key) => `${JSON.stringify(key)}:${valueText(record[key] as T)}`);
+  return `{${members.join()}}`;
+}
+
+const textOf = memoizeWeakly((value: object) => JSON.stringify(value));
+
 function isSame(one: Chain | Rule, other: Chain | Rule): boolean {
-  return one === other || JSON.stringify(one) === JSON.stringify(other);
+  return one === other || textOf(one) === textOf(other);
 }

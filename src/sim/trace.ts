@@ -1,8 +1,9 @@
 import type { Action } from './action.ts';
-import type { IpRoute, Json, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './basics.ts';
+import type { IpRoute, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './basics.ts';
 import type { Outage } from './faults/outage.ts';
 import type { HostSpec } from './host-spec.ts';
 import type { LoadRecord, WorkNote } from './load-records.ts';
+import type { Tables } from './tables.ts';
 
 /**
  * All events of a run, ordered by time, source and sequence number. The page shows only these records. Components never read them. `cause`
@@ -135,7 +136,7 @@ export type KernelRecord =
   /** A file that sets a machine up was there at the first boot, or has been written or removed. */
   | { readonly kind: 'file'; readonly host: string; readonly path: string; readonly exists: boolean }
   | { readonly kind: 'fsync'; readonly process: ProcessId; readonly took: Micros }
-  | { readonly kind: 'tables'; readonly host: string; readonly tables: Json }
+  | { readonly kind: 'tables'; readonly host: string; readonly tables: Tables }
   | { readonly kind: 'routes'; readonly host: string; readonly routes: readonly IpRoute[] };
 
 /** The files that get `file` records: static Pod manifests, kubeconfigs, the cluster's CA, and the configuration of the kubelet and CNI. */

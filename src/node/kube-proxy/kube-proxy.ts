@@ -8,6 +8,7 @@ import { createInformers } from '../../client/informers.ts';
 import { EndpointSlices, Nodes, Services } from '../../client/resources.ts';
 import { logError, logInfo } from '../../client/klog.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
+import { deepEqual } from '../../lib/json.ts';
 import { readYaml } from '../../lib/yaml/index.ts';
 import { MINUTE, SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { readConfig, SETTINGS } from './config.ts';
@@ -160,8 +161,7 @@ function start(env: Env): void {
 function changedPorts(before: RuleSet | undefined, now: RuleSet): ReadonlySet<string> {
   const changed = new Set<string>();
   for (const [key, chains] of now.byPort) {
-    const old = before?.byPort.get(key);
-    if (old !== chains && JSON.stringify(old) !== JSON.stringify(chains)) changed.add(key);
+    if (!deepEqual(before?.byPort.get(key), chains)) changed.add(key);
   }
   return changed;
 }

@@ -1,4 +1,5 @@
 import { LOCALNET_FIREWALL } from '../../client/localnet-firewall.ts';
+import { RecentMap } from '../../lib/recent-map.ts';
 import type { Chain, ChainChange, Rule, RuleMatch, TableChanges, Tables } from '../../sim/env.ts';
 import { endpointChain, externalChain, firewallChain, localChain, serviceChain } from './chain-names.ts';
 import type { ServicePort } from './service-ports.ts';
@@ -191,15 +192,29 @@ function portChains(port: ServicePort, clusterCidr: string): Chains {
   if (hasFirewall(port)) chains[firewallChain(port)] = { rules: firewallRules(port) };
   for (const endpoint of used) {
     const chain = endpointChain(port, endpoint);
-    const recent = port.affinity === undefined ? {} : { recent: { name: chain, set: true } };
-    chains[chain] = {
-      rules: [
-        jump(name, { source: `${endpoint.slice(0, endpoint.lastIndexOf(':'))}/32` }, 'KUBE-MARK-MASQ'),
-        { comment: name, match: { protocol, ...recent }, target: { kind: 'dnat', to: endpoint } },
-      ],
-    };
+    chains[chain] = endpointRules(port, endpoint, chain);
   }
   return chains;
+}
+
+const MAX_CACHED_ENDPOINTS = 10_000;
+/** An endpoint keeps its chain object when other endpoints change, so that nothing has to compare or encode it again. */
+const endpointChains = new RecentMap<string, Chain>(MAX_CACHED_ENDPOINTS);
+
+function endpointRules({ name, protocol, affinity }: ServicePort, endpoint: string, chainName: string): Chain {
+  // The chain's name is a hash of everything else that its rules depend on.
+  const key = affinity === undefined ? chainName : `${chainName} affinity`;
+  const cached = endpointChains.get(key);
+  if (cached !== undefined) return cached;
+  const recent = affinity === undefined ? {} : { recent: { name: chainName, set: true } };
+  const chain: Chain = {
+    rules: [
+      jump(name, { source: `${endpoint.slice(0, endpoint.lastIndexOf(':'))}/32` }, 'KUBE-MARK-MASQ'),
+      { comment: name, match: { protocol, ...recent }, target: { kind: 'dnat', to: endpoint } },
+    ],
+  };
+  endpointChains.set(key, chain);
+  return chain;
 }
 
 function externalRules(port: ServicePort, clusterCidr: string): Rule[] {

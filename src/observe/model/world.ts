@@ -1,6 +1,6 @@
 import { createStore, type Store, type StoredObject } from '../store/store.ts';
 import type { Action } from '../../sim/action.ts';
-import type { Json, Micros, ProcessId } from '../../sim/env.ts';
+import type { Micros, ProcessId, Tables } from '../../sim/env.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
 import type { EtcdMemberNote, KubeadmWaitNote, NodeUsage, RaftEntryNote, TraceNote } from '../../sim/trace.ts';
@@ -37,7 +37,7 @@ export interface World extends Store {
   faults: Map<string, FaultState>;
   /** `component` → resource → resourceVersion. */
   beliefs: Map<string, ReadonlyMap<string, BeliefState>>;
-  tables: Map<string, Json>;
+  tables: Map<string, Tables>;
   backends: Map<string, boolean>;
   /** The machine to which the cloud has connected each disk. */
   disks: Map<string, string>;

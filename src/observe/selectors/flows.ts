@@ -1,6 +1,6 @@
 // Where applications' requests have been going lately, summed up by hop.
 import { isPerson } from '../../sim/action.ts';
-import { SECOND, type Micros, type Tables } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { podAt, podOfProcess, RECENT_SECONDS } from '../model/fold-traffic.ts';
 import { addressOf, partsOfAddress, routerOf, type Trip } from '../model/trips.ts';
 import { hostOf, type SandboxState, type World } from '../model/world.ts';
@@ -100,7 +100,7 @@ const targets = new WeakMap<object, ReadonlySet<string>>();
 
 /** The IPs to which a node's rules forward connections. */
 function ruleTargets(world: World, host: string): ReadonlySet<string> {
-  const nat = (world.tables.get(host) as Tables | undefined)?.['nat'] ?? {};
+  const nat = world.tables.get(host)?.['nat'] ?? {};
   const ips =
     targets.get(nat) ??
     new Set(

@@ -236,14 +236,15 @@ function reviewRoutes(world: World, host: Host): void {
 function changeTables(world: World, { host }: Process, changes: TableChanges, at: Micros): void {
   const tables = changedTables(host.tables, changes);
   if (tables === host.tables) return;
+  // In the hub's thread, a program can write the very rule objects that were counted earlier. From a Web Worker, it can't.
+  for (const [table, chains] of Object.entries(changes))
+    for (const name in chains) {
+      const chain = tables[table]?.[name];
+      if (chain !== chains[name] || chain === host.tables[table]?.[name]) continue;
+      for (const rule of chain?.rules ?? []) host.counters.delete(rule);
+    }
   host.tables = tables;
   forgetFlows(world, host);
-  if (world.trace.observed) recordTables(world, host, at);
-}
-
-function recordTables(world: World, host: Host, at: Micros): void {
-  // The trace stores the tables as JSON.
-  const tables = JSON.parse(JSON.stringify(host.tables));
   world.trace.record(host.name, { kind: 'tables', host: host.name, tables }, undefined, at);
 }
 

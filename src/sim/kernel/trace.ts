@@ -53,5 +53,5 @@ export function drainTrace(log: TraceLog, horizon: Micros, everything = false): 
 }
 
 function compareEvents(a: TraceEvent, b: TraceEvent): number {
-  return a.at - b.at || compareStrings(a.source, b.source) || a.seq - b.seq;
+  return a.at - b.at || (a.source === b.source ? a.seq - b.seq : compareStrings(a.source, b.source));
 }

@@ -1,9 +1,8 @@
 import { ruleText } from '../../sim/net/iptables-text.ts';
-import type { Json, Tables } from '../../sim/env.ts';
+import type { Tables } from '../../sim/env.ts';
 
 /** A machine's rules as `iptables-save` prints them. */
-export function printTables(json: Json): string {
-  const tables = json as unknown as Tables;
+export function printTables(tables: Tables): string {
   const lines: string[] = [];
   for (const [table, chains] of Object.entries(tables)) {
     lines.push(`*${table}`);

@@ -1,5 +1,4 @@
 // Each store of history has a limit of records. Records can be large, so a store also has a budget of bytes.
-import type { Json } from '../../sim/env.ts';
 import type { DialRecord, TraceEvent } from '../../sim/trace.ts';
 import { forgetVersions, type History, type OutputLine } from '../../observe/model/history.ts';
 import type { Ring } from '../../observe/model/ring.ts';
@@ -30,7 +29,8 @@ const CHAIN_BYTES = 500;
 export function bytesOf(event: TraceEvent): number {
   if (event.kind === 'packet') return 0;
   if (event.kind === 'output') return bytesOfLine(event);
-  if (event.kind === 'tables') return CHAIN_BYTES * total(valuesOf(event.tables), (table) => valuesOf(table).length);
+  if (event.kind === 'tables')
+    return CHAIN_BYTES * total(Object.values(event.tables), (table) => Object.keys(table).length);
   if (event.kind === 'connection' && event.state === 'open') return bytesOfDial(event);
   if (event.kind === 'drop' && event.dial !== undefined) return bytesOfDial(event.dial);
   if (event.kind !== 'note') return RECORD_BYTES;
@@ -86,7 +86,6 @@ const bytesOfWrite = ({ value = '' }: { readonly value?: string }): number => RE
 const bytesOfDial = ({ rules }: Pick<DialRecord, 'rules'>): number => 2 * RECORD_BYTES * (1 + rules.length);
 const bytesOfLine = ({ text }: { readonly text: string }): number => RECORD_BYTES + text.length;
 const bytesOfSchedule = ({ verdicts }: Pick<Schedule, 'verdicts'>): number => RECORD_BYTES * (1 + 3 * verdicts.length);
-const valuesOf = (json: Json): Json[] => (typeof json === 'object' && json !== null ? Object.values(json) : []);
 
 function total<T>(items: readonly T[], sizeOf: (item: T) => number): number {
   let sum = 0;

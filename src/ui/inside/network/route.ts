@@ -4,7 +4,6 @@ import { routerOf, stopperOf, type Trip } from '../../../observe/model/trips.ts'
 import type { World } from '../../../observe/model/world.ts';
 import { storedUnder } from '../../../observe/selectors/stored-under.ts';
 import { PREFIX, readAs } from '../../../observe/store/stored.ts';
-import type { Tables } from '../../../sim/env.ts';
 import type { RuleHit } from '../../../sim/trace.ts';
 
 export interface ServiceRules {
@@ -28,7 +27,7 @@ export function serviceRulesOf(world: World, trip: Trip): ServiceRules | undefin
 export function dnsRules(world: World): ServiceRules | undefined {
   const comment = 'kube-system/kube-dns:dns ';
   for (const host of [...world.tables.keys()].reverse())
-    for (const [chain, { rules }] of Object.entries((world.tables.get(host) as Tables | undefined)?.['nat'] ?? {}))
+    for (const [chain, { rules }] of Object.entries(world.tables.get(host)?.['nat'] ?? {}))
       if (chain.startsWith('KUBE-SVC') && rules.some((rule) => rule.comment?.startsWith(comment)))
         return rulesBehind(world, { host, chains: [chain], comment }, true);
   return undefined;
@@ -42,7 +41,7 @@ function rulesBehind(
   const [service, namespace, name] = /^([^/\s]+)\/([^:\s]+)/.exec(hit?.comment ?? '') ?? [];
   if (hit === undefined || service === undefined) return undefined;
   const { host, chains } = hit;
-  const tables = world.tables.get(host) as Tables | undefined;
+  const tables = world.tables.get(host);
   const rules = tables?.['nat']?.[chains.findLast((chain) => chain.startsWith('KUBE-SV')) ?? '']?.rules ?? [];
   const slices = storedUnder(world, PREFIX.endpointslices)
     .map((stored) => readAs('endpointslices', stored))
