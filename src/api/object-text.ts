@@ -24,6 +24,11 @@ export function objectOfText(text: string, make = () => parseJson(text) as KubeO
   return object;
 }
 
+/** Frees the text of an object that is rarely sent any more. Encoding the object must give the same text again. */
+export function forgetText(object: KubeObject): void {
+  texts.delete(object);
+}
+
 /** The object as JSON, with kind and apiVersion first. */
 export function objectText(object: KubeObject): string {
   const known = texts.get(object);

@@ -124,6 +124,7 @@ const MOST_NAMES = 50;
 
 /** The other machines' names, as most guides write them into /etc/hosts before they install Kubernetes. */
 function neighbours(host: HostSpec, topology: Topology): string {
+  if (topology.workers > MOST_NAMES) return '';
   const others = [...controlPlaneMachines(topology), ...workerMachines(topology)].filter(
     ({ name }) => name !== host.name,
   );

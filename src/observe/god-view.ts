@@ -32,7 +32,6 @@ export class GodView {
   /** Running processes: `host/process` → program. */
   readonly processes = new Map<string, string>();
   readonly hostsOff = new Set<string>();
-  readonly schedules: (TraceNote & { type: 'schedule' })[] = [];
   /** Results of single visits. */
   readonly visits: (TraceNote & { type: 'internet' })[] = [];
   /** Output of the terminal's sessions since the last read, and whether the prompt is back. */
@@ -132,9 +131,6 @@ export class GodView {
         return;
       case 'api.request':
         if (note.code >= 200 && note.code < 300) this.acknowledgedWrites++;
-        return;
-      case 'schedule':
-        this.schedules.push(note);
         return;
       case 'internet':
         if (note.regular !== true) this.visits.push(note);

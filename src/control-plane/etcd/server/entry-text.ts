@@ -4,12 +4,13 @@ import { LoggedRequest, loggedRequest } from './request.ts';
 
 /** One line of JSON. The payload comes last, so that a reader can cut out its text. */
 export function entryText(entry: Entry): string {
-  return `{"term":${entry.term},"index":${entry.index},${proposalText(entry).slice(1)}`;
+  return `{"term":${entry.term},"index":${entry.index},${proposalMembers(entry)}}`;
 }
 
-function proposalText({ size, change, data }: Proposal): string {
+/** Only concatenates, so that the result shares the request's text instead of copying it. */
+function proposalMembers({ size, change, data }: Proposal): string {
   const changing = change === undefined ? '' : `"change":${JSON.stringify(change)},`;
-  return `{"size":${size},${changing}${DATA}${data instanceof LoggedRequest ? data.text : JSON.stringify(data)}}`;
+  return `"size":${size},${changing}${DATA}${data instanceof LoggedRequest ? data.text : JSON.stringify(data)}`;
 }
 
 const DATA = '"data":';
@@ -48,7 +49,7 @@ export function encodeMessage(message: Message): string {
   const { entries, ...head } = message;
   let text = JSON.stringify(head);
   if (message.type === 'MsgApp') for (const entry of message.entries) text += `\n${entryText(entry)}`;
-  else for (const proposal of entries) text += `\n${proposalText(proposal)}`;
+  else for (const proposal of entries) text += `\n{${proposalMembers(proposal)}}`;
   return text;
 }
 

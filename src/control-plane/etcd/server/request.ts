@@ -7,6 +7,7 @@ import type {
   RequestOp,
   TxnRequest,
 } from '../../../api/protocols/etcd.ts';
+import { TextCache } from '../../../lib/text-cache.ts';
 import type { Payload } from '../raft/types.ts';
 import type { MemberChange } from './membership.ts';
 
@@ -46,28 +47,16 @@ export class LoggedRequest {
   constructor(request: InternalRequest, text = JSON.stringify(request)) {
     this.request = request;
     this.text = text;
-    remember(this);
+    recent.set(text, this);
   }
 }
 
 /** The latest requests by their texts. Members in one thread decode a request once and keep one copy of its values. */
-let recent = new Map<string, LoggedRequest>();
-let older = new Map<string, LoggedRequest>();
-const RECENT = 256;
-const LONGEST = 100_000;
-
-function remember(logged: LoggedRequest): void {
-  if (logged.text.length > LONGEST) return;
-  if (recent.size >= RECENT) {
-    older = recent;
-    recent = new Map();
-  }
-  recent.set(logged.text, logged);
-}
+const recent = new TextCache<LoggedRequest>();
 
 /** Reads the text of a request that this member or another one has encoded. */
 export function loggedRequest(text: string): LoggedRequest {
-  return recent.get(text) ?? older.get(text) ?? new LoggedRequest(JSON.parse(text) as InternalRequest, text);
+  return recent.get(text) ?? new LoggedRequest(JSON.parse(text) as InternalRequest, text);
 }
 
 /** undefined: the empty entry of a new leader. */

@@ -1,4 +1,5 @@
 // Lines of a write-ahead log: the kind, the checksum up to here, and the record. Models server/storage/wal (encoder, decoder)
+import { copyOf } from '../../../lib/copy-text.ts';
 import { crc32c } from '../../../lib/crc32c.ts';
 
 /** The data on disk differs from the written data. */
@@ -26,7 +27,8 @@ export function encodeRecord(
   { kind, text }: WalRecord,
   before: number,
 ): { readonly line: string; readonly sum: number } {
-  const sum = crc32c(text, before);
+  // The logs of all members in a thread share the request's text.
+  const sum = crc32c(copyOf(text), before);
   return { line: `${kind}${sum.toString(16).padStart(SUM_DIGITS, '0')}${text}\n`, sum };
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import { objectText } from '../../../api/object-text.ts';
-import { decodeStored, encodeStored, withResourceVersion } from './objects.ts';
+import { decodeStored, encodeStored, markSuperseded, withResourceVersion } from './objects.ts';
 
 const pod = {
   metadata: { labels: { app: 'web' }, uid: 'u-1', name: 'web-0', namespace: 'default', resourceVersion: '4' },
@@ -39,4 +39,14 @@ it('reads a value that an operator has written in another form', () => {
     expect(read).toEqual(withResourceVersion(JSON.parse(text) as KubeObject, 9));
     expect(JSON.parse(objectText(read))).toEqual(read);
   }
+});
+
+it.each([
+  ['a server', (value: string) => value],
+  ['an operator with etcdctl', (value: string) => value.replace('"spec":', '"spec":  ')],
+])('sends the same bytes for an old version that %s wrote', (_, edit) => {
+  const object = decodeStored({ value: edit(encodeStored(pod)), modRevision: 20 });
+  const text = objectText(object);
+  markSuperseded(object);
+  expect(objectText(object)).toBe(text);
 });

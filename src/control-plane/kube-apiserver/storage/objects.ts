@@ -1,5 +1,5 @@
 import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
-import { objectOfText } from '../../../api/object-text.ts';
+import { forgetText, objectOfText } from '../../../api/object-text.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import { isObject, setOwn, withoutUndefined } from '../../../lib/json.ts';
@@ -16,6 +16,14 @@ const HEAD =
 /** Objects that servers in this thread have encoded, by their stored text. Their watches need not decode them. */
 const written = new TextCache<KubeObject>();
 
+/** Objects whose text comes from `encodeStored`, so encoding them again gives the same bytes. */
+const canonical = new WeakSet<Stored>();
+
+/** Only a watch that has fallen behind needs the text of an old version. */
+export function markSuperseded(object: Stored): void {
+  if (canonical.has(object)) forgetText(object);
+}
+
 /** Decodes a stored value. Clients see its text with the resourceVersion, so the server need not encode it again. */
 export function decodeStored({ value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>): Stored {
   // The server has lost its encryption configuration, for example in an upgrade.
@@ -26,7 +34,10 @@ export function decodeStored({ value, modRevision }: Pick<KeyValue, 'value' | 'm
     const text = `${head},"resourceVersion":"${modRevision}"${value.slice(head.length)}`;
     const object = objectOfText(text, () => {
       const known = written.get(value);
-      return known === undefined ? (parseJson(text) as Stored) : withResourceVersion(known, modRevision);
+      if (known === undefined) return parseJson(text) as Stored;
+      const made = withResourceVersion(known, modRevision);
+      canonical.add(made);
+      return made;
     });
     if (object.metadata.resourceVersion === String(modRevision)) return object;
   }

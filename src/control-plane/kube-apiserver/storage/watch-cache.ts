@@ -9,7 +9,7 @@ import { must } from '../../../lib/assert.ts';
 import { SortedMap } from '../../../lib/sorted-map.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../lib/time.ts';
 import { EtcdFailure } from './etcd-client.ts';
-import { decodeStored, withResourceVersion } from './objects.ts';
+import { decodeStored, markSuperseded, withResourceVersion } from './objects.ts';
 import { rangeEndOf } from './range-end.ts';
 
 export interface CacheEvent {
@@ -298,6 +298,7 @@ export class WatchCache {
   #changeOf({ type, kv, cause }: WatchEvent): CacheEvent | undefined {
     const { key, modRevision: revision } = kv;
     const previous = this.#objects.get(key);
+    if (previous !== undefined) markSuperseded(previous);
     const because = cause === undefined ? {} : { cause };
     if (type === 'DELETE') {
       if (previous === undefined) return undefined;
