@@ -31,6 +31,10 @@ const parts = {
   idle: { measure: kernel('idle') },
   proof: { measure: kernel('proof') },
   scheduled: { measure: kernel('scheduled') },
+  deployment: { measure: kernel('deployment') },
+  service: { measure: kernel('service') },
+  'tenfold-pods': { measure: kernel('tenfold-pods') },
+  'tenfold-workers': { measure: kernel('tenfold-workers') },
   nodes: { measure: kernel('nodes'), once: true },
   'most-nodes': { measure: kernel('most-nodes'), once: true },
   'most-pods': { measure: kernel('most-pods'), once: true },
@@ -138,7 +142,8 @@ function round(value) {
 }
 
 function kernel(part) {
-  return (tree) => readJson(process.execPath, programIn(tree, entryIn(tree, 'bench.ts'), part), { cwd: tree });
+  return (tree) =>
+    readJson(process.execPath, ['--expose-gc', ...programIn(tree, entryIn(tree, 'bench.ts'), part)], { cwd: tree });
 }
 
 function page(measure) {

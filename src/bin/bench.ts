@@ -38,13 +38,17 @@ const MOST_PODS = 10_000;
 /** Writes under way at once. */
 const CLIENTS = 64;
 
-const parts: Readonly<Record<string, () => void | Promise<void>>> = {
+const parts: Readonly<Record<string, () => unknown>> = {
   cycles,
   etcd,
   writes,
   idle: bootAndIdle,
   proof,
   scheduled: () => pods(SCHEDULED_NODES, SCHEDULED_PODS),
+  deployment: () => deployment(500, 10, false),
+  service: () => deployment(500, 10, true),
+  'tenfold-pods': () => tenfold('Pods', [100, 10], [1_000, 10]),
+  'tenfold-workers': () => tenfold('workers', [100, 10], [100, 100]),
   nodes: () => nodes(MANY_NODES, '≤ 12'),
   'most-nodes': () => nodes(MOST_NODES, '≤ 60'),
   'most-pods': () => pods(MANY_NODES, MOST_PODS),
@@ -108,6 +112,42 @@ async function bootAndIdle(): Promise<void> {
   report('in-thread: idle cluster, CPU per virtual second', (cpu * 1_000) / IDLE_SECONDS, 'ms');
   report('in-thread: windows', (kernel.windows - before.windows) / wall, '1/s');
   report('in-thread: events', (kernel.events - before.events) / wall, '1/s');
+}
+
+/** Rolls out nginx with kubectl, and returns the seconds that this took. */
+async function deployment(replicas: number, workers: number, hasService: boolean, print = report): Promise<number> {
+  const cluster = new Cluster({ topology: { workers } });
+  const boot = await measured(() => cluster.boot());
+  await cluster.runFor(5 * SECOND);
+  if (hasService) await cluster.type('kubectl create service clusterip web --tcp=80:80');
+  const heapBefore = liveHeap();
+  const { wall } = await measured(async () => {
+    await cluster.type(`kubectl create deployment web --image=nginx --replicas=${replicas}`);
+    const output = await cluster.type('kubectl rollout status deployment/web', 10 * MINUTE);
+    if (!output.includes('successfully rolled out')) throw new Error(`${replicas} Pods were not Ready in time`);
+  });
+  const name = `${replicas} Pods ${hasService ? 'behind a Service ' : ''}on ${workers} workers`;
+  print(`${name}: boot`, boot.wall, 's');
+  print(`${name}: Ready`, wall, 's');
+  print(`${name}: heap per Pod`, (liveHeap() - heapBefore) / replicas / 1_000, 'KB');
+  // Reading the cluster here also keeps it alive during the collection above.
+  print(`${name}: virtual time`, cluster.now / SECOND, 's');
+  return wall;
+}
+
+type Size = readonly [replicas: number, workers: number];
+
+async function tenfold(what: string, small: Size, large: Size): Promise<void> {
+  // The first run only lets the engine compile the programs.
+  await deployment(...small, true, () => undefined);
+  const base = await deployment(...small, true);
+  report(`ten times the ${what}: time until Ready`, (await deployment(...large, true)) / base, '×', '≤ 10');
+}
+
+function liveHeap(): number {
+  if (globalThis.gc === undefined) throw new Error('Start Node with --expose-gc.');
+  globalThis.gc();
+  return process.memoryUsage().heapUsed;
 }
 
 /** Boots a cluster with many machines. Hears only notes, as `serve` does. */
