@@ -120,7 +120,7 @@ const FRONT_PAGES: Readonly<Record<string, Application['pages']>> = {
 const isPod = (pod: Pod): boolean => pod.metadata.namespace !== 'kube-system';
 
 async function run({ objects, pages, lost }: Application): Promise<void> {
-  const cluster = new Cluster({ seed: 1 });
+  const cluster = new Cluster({ seed: 1, topology: { controlPlanes: 1 } });
   expect(await cluster.boot()).toBe(true);
   const apply = async (file: string, items: readonly unknown[]): Promise<void> => {
     await cluster.save(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
