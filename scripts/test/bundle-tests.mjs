@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildForNode } from '../bundle.mjs';
@@ -19,6 +19,12 @@ const sourcePlaces = {
   },
 };
 
+/** Vitest reads a test's environment from a comment in its file, and bundling drops comments. */
+function environmentComment({ isEntry, facadeModuleId }) {
+  if (!isEntry) return '';
+  return /^\/\/ @vitest-environment .+/.exec(readFileSync(facadeModuleId, 'utf8'))?.[0] ?? '';
+}
+
 /**
  * Bundles all unit tests and returns their folder. In sources, Vitest turns each use of an import into a lookup. Bundles have few of them
  * and take two thirds of the CPU time.
@@ -32,10 +38,21 @@ export async function bundleTests() {
     outDir,
     sourcemap: 'inline',
     rollupOptions: {
-      input: Object.fromEntries(tests.map((path) => [path.replace(/\.tsx?$/, ''), join(src, path)])),
+      input: {
+        ...Object.fromEntries(tests.map((path) => [path.replace(/\.tsx?$/, ''), join(src, path)])),
+        // Without entries of their own, these would be inlined into their only test, which the lazy chunks would then import and run again.
+        'shared/app': join(src, 'ui/frame/app.testing.tsx'),
+        'shared/traces': join(src, 'ui/frame/traces.testing.ts'),
+      },
+      // Component tests import the whole page but never open its editor, which takes long to bundle.
+      external: [/^monaco-/, /\?worker$/],
       // React libraries begin with "use client", which only servers of React read.
       onwarn: (warning, warn) => warning.code === 'MODULE_LEVEL_DIRECTIVE' || warn(warning),
-      output: { entryFileNames: '[name].js', chunkFileNames: 'shared/[name]-[hash].js' },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: 'shared/[name]-[hash].js',
+        postBanner: environmentComment,
+      },
     },
   };
   await buildForNode(options, [sourcePlaces], ['vitest', 'vite', 'typescript', '@kubernetes/client-node']);
