@@ -1,6 +1,9 @@
-// "Why?" on one page: the answer first, then recorded causes, and no leader without a valid lease.
+// The parts of Why? that need a browser: layout, focus, contrast, downloads and branches. The tests continue one run.
+// src/ui/frame/app.full.test.tsx checks the text of the answers.
+import { readFileSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { openPaused, run, type ClusterPage } from './cluster-page.ts';
+import { choose, openPaused, run, SMALL, smallTargets, type ClusterPage } from './cluster-page.ts';
 import { passTime, passTimeUntil } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -10,22 +13,27 @@ let cluster: ClusterPage;
 let inspector: Locator;
 let answer: Locator;
 let causes: Locator;
+let diagram: Locator;
 
 test.beforeAll(async ({ browser }) => {
-  page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-  cluster = await openPaused(page, '#workers=1&placement=in-thread');
+  page = await (await browser.newContext()).newPage();
+  cluster = await openPaused(page, SMALL);
   inspector = page.getByRole('complementary', { name: 'inspector' });
   answer = inspector.getByRole('region', { name: 'answer' });
   causes = inspector.getByRole('list', { name: 'recorded causes' });
+  diagram = page.getByRole('application', { name: 'space-time diagram' });
 });
 
-test.afterAll(() => page.close());
+test.afterAll(() => page.context().close());
 
-const fault = (command: string): Promise<void> =>
-  page.evaluate(
-    async (text) => void (await window.kubarium.session()?.input({ kind: 'fault', command: text })),
-    command,
-  );
+async function ask(question: string): Promise<void> {
+  await choose(page, 'Questions');
+  await inspector.getByRole('button', { name: question }).click();
+}
+
+async function expectAccessible(selector: string): Promise<void> {
+  expect((await new AxeBuilder({ page }).include(selector).analyze()).violations).toEqual([]);
+}
 
 /** While the run is paused, pods keep their places. */
 async function choosePod(name: string): Promise<void> {
@@ -53,44 +61,69 @@ test('a pod that cannot start shows the reason first and its causes without scro
   await expect(inspector).toContainText('Kubarium does not run this program.');
 });
 
-test('a stand-in says so, and a new pod with its name has a story of its own', async () => {
-  await run(cluster, 'kubectl run twin --image=adminer:4.8.1');
-  await passTime(page, 10);
-  await choosePod('twin');
-  await expect(inspector).toContainText('Kubarium does not run this program. A stand-in answers on port 8080.');
-  await run(cluster, 'kubectl delete pod twin --now');
-  await run(cluster, 'kubectl run twin --image=nginx');
+test('the answer about a failing webhook is accessible', async () => {
+  await page.keyboard.press('Escape');
+  await run(cluster, 'kubectl apply -f webhook.yaml; kubectl -n guard scale deployment guard --replicas=0');
   await passTime(page, 5);
-  await expect(answer).toContainText('It was deleted at');
-  await choosePod('twin');
-  await expect(inspector).toContainText('Kubarium runs a model of nginx,');
-  await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run twin --image=nginx');
+  await run(cluster, 'kubectl create deployment blocked --image=nginx');
+  await passTime(page, 5);
+  await expect(page.getByText(/label.guard.example.org is failing, so the API server rejects/).first()).toBeVisible();
+  await page.getByRole('button', { name: 'Why?', exact: true }).first().click();
+  await expect(answer).toContainText('Its Service guard/guard has no Ready Pods.');
+  await expectAccessible('[data-panel="inspector"]');
+  await run(cluster, 'kubectl delete deployment blocked; kubectl delete -f webhook.yaml --wait=false');
 });
 
-test('a new pod on a healed machine traces back to the command that made it', async () => {
-  await fault('power-off worker-1');
-  await passTime(page, 60);
-  await cluster.target('machine:worker-1').getByText('worker-1', { exact: true }).click();
-  await expect(answer).toContainText("NotReady because its kubelet isn't renewing its Lease");
-  await expect(answer).toContainText('worker-1 has no power');
-  await fault('heal all');
-  await passTime(page, 20);
-  await run(cluster, `kubectl run test --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`);
-  await passTime(page, 20);
-  await choosePod('test');
-  await expect(answer).toContainText('It is running on worker-1.');
-  await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run test');
-  await expect(causes).not.toContainText('heal');
+test('the list of questions and a step in the past are accessible', async () => {
+  await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
+  await passTime(page, 5);
+  await choose(page, 'Questions');
+  await expect(inspector.getByRole('list', { name: 'questions' })).toBeVisible();
+  await expectAccessible('aside');
+
+  await page.locator('[data-target^="pod:"][data-key^="/registry/pods/default/web-"]').first().click();
+  await inspector.getByRole('button', { name: 'Who made it?' }).click();
+  await causes.getByRole('button', { name: /creates ReplicaSet/ }).click();
+  await expect(page.getByRole('button', { name: /Back to now/ })).toBeVisible();
+  await expectAccessible('aside');
+  expect(await smallTargets(page, 24)).toEqual([]);
 });
 
-test('no scheduler or controller manager keeps its crown once its lease has expired', async () => {
-  const crowns = page.locator('[data-target$="/kube-scheduler"][data-leads="true"]');
-  await expect(crowns).toHaveCount(1);
-  const leader = /cp-\d/.exec((await crowns.getAttribute('data-target')) ?? '')?.[0] ?? '';
-  for (const host of ['cp-1', 'cp-2', 'cp-3']) if (host !== leader) await fault(`power-off ${host}`);
-  await passTime(page, 20);
-  await expect(crowns).toHaveCount(0);
-  await expect(page.locator('[data-target$="/kube-controller-manager"][data-leads="true"]')).toHaveCount(0);
-  await cluster.target(`component:${leader}/kube-scheduler`).click();
-  await expect(answer).toContainText('etcd has no quorum');
+test('the diagram of a write takes the focus, and its SVG file works outside the page', async () => {
+  // The entry's card loads lazily, and the inspector has a button with the same name.
+  await expect(page.getByLabel('Back to the log')).toBeVisible();
+  await page.getByRole('button', { name: 'Diagram of the write' }).last().click();
+  await expect(diagram).toBeFocused();
+  await expect(diagram).toContainText('replicasets/default/web-');
+  await page.keyboard.press('End');
+  await expectAccessible('[data-records]');
+
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as SVG' }).click();
+  const svg = readFileSync(await (await saving).path(), 'utf8');
+  expect(svg).not.toMatch(/var\(|class=|fill=""|href/);
+  await page.getByRole('radio', { name: 'list' }).click();
+  await expect(page.getByRole('region', { name: 'messages' })).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: /Back to now/ }).click();
+  const outside = await page.context().newPage();
+  await outside.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
+  await expect(outside.locator('text', { hasText: 'replicasets/default/web-' })).toBeInViewport({ ratio: 1 });
+  await expect(outside.locator('[data-step] circle').first()).toHaveCSS('stroke', 'rgb(0, 90, 141)');
+  await outside.close();
+});
+
+test('an answer opens a branch without its cause, and a prediction can be tried in one', async () => {
+  await run(cluster, 'fault power-off worker-2');
+  await passTime(page, 25);
+  await ask('What happens if I kill it');
+  await inspector.getByRole('button', { name: 'Try it in a branch' }).click();
+  await expect(page.getByRole('button', { name: 'Heal: worker-1 is powered off' })).toBeVisible();
+  // The fault shows before the branch takes over.
+  await page.waitForFunction(() => window.kubarium.session() !== undefined);
+  await passTime(page, 1);
+  await ask('Why 50 s');
+  await inspector.getByRole('button', { name: 'Without it?' }).click();
+  await expect(page.getByText(/without: .*worker-\d/).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Heal: worker-\d is powered off/ })).toHaveCount(1);
 });
