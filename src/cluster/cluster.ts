@@ -213,9 +213,13 @@ function isReadyNode(node: Node): boolean {
   return isConditionTrue(node.status?.conditions, 'Ready');
 }
 
+export function nodeCount({ workers, controlPlanes, controlPlaneNodes }: Topology): number {
+  return workers + (controlPlaneNodes ? controlPlanes : 0);
+}
+
 /** Whether every node is Ready. */
-export function areNodesReady(view: GodView, { workers, controlPlanes, controlPlaneNodes }: Topology): boolean {
-  return view.isEvery(NODES, workers + (controlPlaneNodes ? controlPlanes : 0), isReadyNode);
+export function areNodesReady(view: GodView, topology: Topology): boolean {
+  return view.isEvery(NODES, nodeCount(topology), isReadyNode);
 }
 
 export function readyNodes(view: GodView): string[] {

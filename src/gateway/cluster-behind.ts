@@ -1,6 +1,6 @@
 import { GatewayHost } from '../api/protocols/gateway.ts';
 import { GodView } from '../observe/god-view.ts';
-import { areNodesReady } from '../cluster/cluster.ts';
+import { areNodesReady, nodeCount, readyNodes } from '../cluster/cluster.ts';
 import { programs as everyProgram } from '../cluster/programs.ts';
 import { provision } from '../cluster/provision.ts';
 import { topologyJson, type Topology } from '../cluster/topology.ts';
@@ -9,6 +9,7 @@ import { createSession } from '../sim/hub.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapNotes, tapOutput, type NoteTap } from '../sim/placement/tap.ts';
 import type { Input, Session, Speed } from '../sim/session.ts';
+import { checkClusterFits, createHeapCheck } from './heap-limit.ts';
 
 export interface BehindOptions {
   readonly topology: Topology;
@@ -28,7 +29,9 @@ export interface BehindOptions {
 /** Creates a run in this thread and passes its gateway's output on. */
 export function createRun(options: BehindOptions): Session {
   const { topology, seed, epoch, hear, inputs, programs = everyProgram, notes = { hear: undefined } } = options;
+  checkClusterFits(topology);
   return createSession({
+    check: createHeapCheck(),
     seed,
     epoch,
     machines: provision(topology, seed, epoch),
@@ -42,8 +45,10 @@ export function createRun(options: BehindOptions): Session {
 /** Interval at which a booting run is checked for errors. */
 const LOOK_INTERVAL_MS = 200;
 
+export type BootListener = (readyNodes: number, nodes: number) => void;
+
 /** Runs at full speed until every node is Ready. The run then continues at that speed. */
-export async function bootUntilReady(session: Session, topology: Topology, notes: NoteTap): Promise<void> {
+export async function bootUntilReady(session: Session, topology: Topology, notes: NoteTap, onProgress?: BootListener): Promise<void> {
   const view = new GodView();
   let look: NodeJS.Timeout | undefined;
   try {
@@ -56,6 +61,7 @@ export async function bootUntilReady(session: Session, topology: Topology, notes
       const check = async (): Promise<void> => {
         const { error } = await session.status();
         if (error !== undefined) reject(new Error(error));
+        else onProgress?.(readyNodes(view).length, nodeCount(topology));
       };
       look = setInterval(() => void check(), LOOK_INTERVAL_MS);
       void session
@@ -72,6 +78,8 @@ export async function bootUntilReady(session: Session, topology: Topology, notes
 /** Goes on at the given speed from where the host's clock is `wall`; never behind it, so that clients see no object of the future. */
 export async function goOn(session: Session, epoch: Micros, wall: Micros, speed: Speed): Promise<void> {
   if (speed !== Infinity) await session.runUntil(wall - epoch);
+  const { error } = await session.status();
+  if (error !== undefined) throw new Error(error);
   await session.setSpeed(speed);
   await session.resume();
 }

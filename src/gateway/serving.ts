@@ -4,7 +4,7 @@ import { gatewayPkiOf } from '../cluster/provision.ts';
 import { MINUTE, type Micros, type ProgramTable } from '../sim/env.ts';
 import type { NoteTap } from '../sim/placement/tap.ts';
 import type { Session } from '../sim/session.ts';
-import { bootUntilReady, createRun, goOn } from './cluster-behind.ts';
+import { bootUntilReady, createRun, goOn, type BootListener } from './cluster-behind.ts';
 import { GatewayServer } from './gateway-server.ts';
 import { listenLocally } from './listen.ts';
 import { kubeconfigOf } from './kubeconfig.ts';
@@ -34,6 +34,7 @@ export interface ServingOptions extends Omit<ServeOptions, 'kubeconfig' | 'recor
   readonly observer?: Parameters<Session['observe']>[0] | undefined;
   /** Gets the kubeconfig as soon as the gateway has an address. The gateway answers 503 until every node is Ready. */
   readonly listening?: (kubeconfig: string) => void;
+  readonly onProgress?: BootListener;
 }
 
 /** Resolves when every node is Ready. */
@@ -60,7 +61,7 @@ export async function startServing(options: ServingOptions): Promise<Serving> {
   const kubeconfig = kubeconfigOf(address, pki);
   options.listening?.(kubeconfig);
   if (options.observer !== undefined) await session.observe(options.observer);
-  await bootUntilReady(session, topology, notes);
+  await bootUntilReady(session, topology, notes, options.onProgress);
   await goOn(session, epoch, wallNow(), speed);
   open = true;
   return {

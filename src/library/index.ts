@@ -1,7 +1,9 @@
 // The package's library: `import { createCluster } from 'kubarium'`.
 import { IMPLIED_VERSION, parseMinorVersion } from '../api/releases.ts';
 import { programs } from '../cluster/programs.ts';
+import { parseTopology } from '../cluster/topology.ts';
 import type { DrillInput } from '../drill/result.ts';
+import { checkClusterFits, createHeapCheck } from '../gateway/heap-limit.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { replayRecording } from '../recording/replay.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
@@ -11,6 +13,7 @@ import { RunningCluster } from './running-cluster.ts';
 import type { Cluster, ClusterOptions, DrillOptions, DrillReport, ReplayResult } from './types.ts';
 
 export type {
+  BootProgress,
   Cluster,
   ClusterOptions,
   DrilledCell,
@@ -35,7 +38,9 @@ export function createCluster(options: ClusterOptions = {}): Promise<Cluster> {
 
 /** Replays the text of a saved run, and compares the results. Rejects a text that is no recording. */
 export async function replay(text: string): Promise<ReplayResult> {
-  return replayRecording(parseRecording(text), createInThread(programs));
+  const recording = parseRecording(text);
+  checkClusterFits(parseTopology(recording.topology));
+  return replayRecording(recording, createInThread(programs), createHeapCheck());
 }
 
 /** Tries each failure on an application, in several threads. Rejects a path that cannot be read. */

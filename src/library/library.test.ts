@@ -23,6 +23,21 @@ describe('createCluster', () => {
     await other.stop();
   });
 
+  it('reports the progress of a boot, and cancels it', async () => {
+    const controller = new AbortController();
+    const reports: string[] = [];
+    const booting = createCluster({
+      ...SMALL,
+      signal: controller.signal,
+      onProgress({ readyNodes, nodes }) {
+        reports.push(`${readyNodes}/${nodes}`);
+        if (readyNodes === nodes) controller.abort(new Error('enough'));
+      },
+    });
+    await expect(booting).rejects.toThrow('enough');
+    expect([reports[0], reports.at(-1)]).toEqual(['0/2', '2/2']);
+  });
+
   it('runs calls in their order, and lets the given time pass', async () => {
     const [before, , after] = await Promise.all([
       cluster.type('date +%s'),

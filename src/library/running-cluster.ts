@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { GatewayHost, gatewayInputText } from '../api/protocols/gateway.ts';
 import type { GatewayPki } from '../api/protocols/page-gateway.ts';
 import { IMPLIED_VERSION } from '../api/releases.ts';
-import { Cluster as Simulation, DEFAULT_EPOCH } from '../cluster/cluster.ts';
+import { Cluster as Simulation, DEFAULT_EPOCH, nodeCount, readyNodes } from '../cluster/cluster.ts';
 import { parseCondition } from '../observe/conditions/index.ts';
 import { programs } from '../cluster/programs.ts';
 import { gatewayPkiOf } from '../cluster/provision.ts';
@@ -22,6 +22,7 @@ import type { Recording } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { GatewayServer } from '../gateway/gateway-server.ts';
 import { newSecret } from '../gateway/guard.ts';
+import { checkClusterFits, createHeapCheck, HeapLimitError, rescueRun } from '../gateway/heap-limit.ts';
 import { kubeconfigOf, writeKubeconfig } from '../gateway/kubeconfig.ts';
 import { listenLocally } from '../gateway/listen.ts';
 import { Upgrades } from '../gateway/upgrade.ts';
@@ -49,11 +50,26 @@ export class RunningCluster implements Cluster {
   #folder: string | undefined;
   /** The reason why the cluster takes no more calls. */
   #ended: unknown;
+  /** Called after each batch of the trace until the cluster has booted. */
+  #whileBooting: (() => void) | undefined;
 
-  static async boot(options: ClusterOptions): Promise<RunningCluster> {
+  static async boot({ signal, onProgress, ...options }: ClusterOptions): Promise<RunningCluster> {
+    signal?.throwIfAborted();
     const cluster = new RunningCluster(options);
-    if (options.bare !== true && !(await cluster.#simulation.boot())) throw new Error('not every node became Ready');
-    await cluster.#simulation.runFor(SETTLE_TIME);
+    const simulation = cluster.#simulation;
+    let reportedAt = -SECOND;
+    const report = (): void => {
+      reportedAt = simulation.now;
+      onProgress?.({ readyNodes: readyNodes(simulation.view).length, nodes: nodeCount(simulation.topology) });
+    };
+    cluster.#whileBooting = () => {
+      signal?.throwIfAborted();
+      if (simulation.now - reportedAt >= SECOND) report();
+    };
+    if (options.bare !== true && !(await simulation.boot())) throw new Error('not every node became Ready');
+    await simulation.runFor(SETTLE_TIME);
+    cluster.#whileBooting = undefined;
+    report();
     return cluster;
   }
 
@@ -85,11 +101,15 @@ export class RunningCluster implements Cluster {
       door: true,
       secret: newSecret(),
     });
+    checkClusterFits(topology);
+    const checkHeap = createHeapCheck();
     const placement = tapOutput(createInThread(programs), GatewayHost.program, (text) => this.#gateway?.hear(text));
     const onTrace = (events: readonly TraceEvent[]): void => {
       this.#observer.see(events);
       // This check also ends a call that is under way.
       this.#checkRunning();
+      this.#whileBooting?.();
+      checkHeap();
     };
     this.#simulation = new Simulation({ topology, seed, epoch, placement, onTrace });
     this.#start = { seed, topology: topologyJson(topology), epoch };
@@ -191,17 +211,17 @@ export class RunningCluster implements Cluster {
   }
 
   save(): Promise<string> {
-    return this.#inTurn(async ({ kernel, now }) => {
-      const results = { until: now, hash: kernel.hash(), choices: kernel.choices.all(), story: this.#observer.story() };
-      const recording: Recording = {
-        format: 'kubarium/2',
-        build: BUILD,
-        ...this.#start,
-        inputs: kernel.inputs,
-        ...results,
-      };
-      return JSON.stringify(recording);
+    return this.#queue.then(() => {
+      if (!(this.#ended instanceof HeapLimitError)) this.#checkRunning();
+      return this.#recordingText();
     });
+  }
+
+  #recordingText(): string {
+    const { kernel, now } = this.#simulation;
+    const results = { until: now, hash: kernel.hash(), choices: kernel.choices.all(), story: this.#observer.story() };
+    const recording: Recording = { format: 'kubarium/2', build: BUILD, ...this.#start, inputs: kernel.inputs, ...results };
+    return JSON.stringify(recording);
   }
 
   async stop(): Promise<void> {
@@ -215,9 +235,15 @@ export class RunningCluster implements Cluster {
 
   /** Only one call at a time may run the simulation. */
   #inTurn<T>(call: (simulation: Simulation) => Promise<T>): Promise<T> {
-    const result = this.#queue.then(() => {
+    const result = this.#queue.then(async () => {
       this.#checkRunning();
-      return call(this.#simulation);
+      try {
+        return await call(this.#simulation);
+      } catch (error) {
+        if (!(error instanceof HeapLimitError)) throw error;
+        this.#ended = new HeapLimitError(`${error.message} ${rescueRun(this.#recordingText())}`);
+        throw this.#ended;
+      }
     });
     // The caller gets the error. The next call must still run.
     this.#queue = result.catch(() => undefined);

@@ -8,7 +8,7 @@ export interface ClusterOptions {
   readonly version?: '1.35' | '1.36';
   /** 1, 3, 5 or 7. Default: 3. The machines are `cp-1`, `cp-2`, … */
   readonly controlPlanes?: number;
-  /** 0 to 5000. Default: 3. The machines are `worker-1`, `worker-2`, … */
+  /** 0 to 5000, if Node's heap has room for them. Default: 3. The machines are `worker-1`, `worker-2`, … */
   readonly workers?: number;
   /** 1 to 3. Default: 1. */
   readonly zones?: number;
@@ -20,6 +20,15 @@ export interface ClusterOptions {
   readonly seed?: number;
   /** The cluster's clock at power-on. Default: 2026-01-01T00:00:00Z. */
   readonly startTime?: Date;
+  /** Called after each virtual second of the boot, and at its end. */
+  readonly onProgress?: (progress: BootProgress) => void;
+  /** Cancels the boot. */
+  readonly signal?: AbortSignal;
+}
+
+export interface BootProgress {
+  readonly readyNodes: number;
+  readonly nodes: number;
 }
 
 export interface TimeoutOptions {

@@ -25,12 +25,12 @@ export interface ReplayReport {
   readonly build: string;
 }
 
-/** Replays a recording up to its end. Throws if the run fails. */
-export async function replayRecording(recording: Recording, placement: Placement): Promise<ReplayReport> {
+/** Replays a recording up to its end. Throws if the run fails, or if `check` throws on the way. */
+export async function replayRecording(recording: Recording, placement: Placement, check?: () => void): Promise<ReplayReport> {
   const { seed, topology, epoch, inputs, until } = recording;
   const choices = await choicesFor(recording);
   const machines = provision(parseTopology(topology), seed, epoch);
-  const session = createSession({ seed, topology, epoch, inputs, choices, machines, placement });
+  const session = createSession({ seed, topology, epoch, inputs, choices, machines, placement, check });
   const observer = new StoryObserver();
   if (recording.story !== undefined) await session.observe(observer.see);
   await session.runUntil(until);

@@ -1,6 +1,7 @@
 import { must } from '../lib/assert.ts';
 import { BUILD } from './build.ts';
 import { LOOKAHEAD, type Micros, type ProcessId } from './env.ts';
+import { footprintOf } from './kernel/footprint.ts';
 import { checkFault, withMutes } from './kernel/inputs.ts';
 import { drainTrace } from './kernel/trace.ts';
 import { Kernel } from './kernel/kernel.ts';
@@ -204,6 +205,10 @@ class Hub implements HubSession {
     return new Rerun(this.#kernel, { ...this.#options, placement });
   }
 
+  footprint(): number {
+    return footprintOf(this.#kernel.world);
+  }
+
   filesOf(host: string): ReadonlyMap<string, string> {
     return this.#kernel.world.hosts.get(host)?.disk.current ?? new Map();
   }
@@ -276,6 +281,7 @@ class Hub implements HubSession {
       while (!this.#stopped) {
         const congestion = this.#options.congestion?.();
         if (congestion !== undefined) await congestion;
+        this.#options.check?.();
         this.#poked = false;
         const idle = await this.#slice();
         if (idle > 0) this.#rested = this.#clock.now();

@@ -24,6 +24,8 @@ export interface SessionOptions {
   readonly onInput?: (input: Input) => void;
   /** Flow control: while the observers lag behind, it returns a promise, and the run waits for it. */
   readonly congestion?: () => Promise<unknown> | undefined;
+  /** Called regularly between windows. If it throws, the run ends with that error and can still be exported. */
+  readonly check?: (() => void) | undefined;
   readonly clock?: WallClock;
   /** The computer's clock as virtual time. At speed 1, a run that lost time catches up with it. */
   readonly realTime?: () => Micros;
@@ -37,6 +39,8 @@ export interface HubSession extends Session {
   schedule(inputs: readonly Input[]): void;
   /** Repeats the run on another placement. */
   rerun(placement: Placement): Rerun;
+  /** An estimate of the run's memory in bytes. It visits every file, so call it sparingly. */
+  footprint(): number;
   /** The present files of a machine. */
   filesOf(host: string): ReadonlyMap<string, string>;
 }

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { programs } from '../../cluster/programs.ts';
+import { parseTopology } from '../../cluster/topology.ts';
+import { checkClusterFits, createHeapCheck } from '../../gateway/heap-limit.ts';
 import { parseRecording } from '../../recording/recording.ts';
 import { replayRecording } from '../../recording/replay.ts';
 import { decodeText } from '../../lib/decode-text.ts';
@@ -15,7 +17,8 @@ export async function replayFile(
   root = '.',
 ): Promise<boolean> {
   const recording = parseRecording(decodeText(readFileSync(file)));
-  const report = await replayRecording(recording, placement);
+  checkClusterFits(parseTopology(recording.topology));
+  const report = await replayRecording(recording, placement, createHeapCheck());
   console.log(JSON.stringify(report));
   if (report.verdict !== 'exact') console.error(report.message);
   if (recording.format === 'kubarium/1') console.error(pathToFileURL(join(root, 'CHANGELOG.md')).href);

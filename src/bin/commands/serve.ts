@@ -2,12 +2,14 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { StoryObserver } from '../../observe/story/observer.ts';
+import { rescueRun } from '../../gateway/heap-limit.ts';
 import { quotePath, writeKubeconfig } from '../../gateway/kubeconfig.ts';
 import type { ServeOptions } from '../../gateway/serve-options.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';
 
 /** Interval at which the program checks for errors of the run. */
 const LOOK_INTERVAL_MS = 1_000;
+const PROGRESS_INTERVAL_MS = 10_000;
 
 const log = (text: string): void => console.error(text);
 
@@ -22,11 +24,9 @@ export async function serve(options: ServeOptions): Promise<void> {
     // A cluster that is still booting has nothing to save.
     if (serving !== undefined) {
       await serving.close();
-      if (options.recording !== undefined)
-        writeFileSync(
-          options.recording,
-          JSON.stringify({ ...(await serving.session.export()), story: observer?.story() }),
-        );
+      const recording = JSON.stringify({ ...(await serving.session.export()), story: observer?.story() });
+      if (options.recording !== undefined) writeFileSync(options.recording, recording);
+      else if (code !== 0) log(rescueRun(recording));
     }
     process.exit(code);
   };
@@ -36,7 +36,18 @@ export async function serve(options: ServeOptions): Promise<void> {
   log(`booting ${topology.controlPlanes} control planes and ${topology.workers} workers, seed ${seed} …`);
   const kubeconfig = resolve(options.kubeconfig ?? join(mkdtempSync(join(tmpdir(), 'kubarium-')), 'kubeconfig'));
   const listening = (text: string): void => writeKubeconfig(kubeconfig, text);
-  const { session, address } = (serving = await startServing({ ...options, listening, observer: observer?.see }));
+  let loggedAt = Date.now();
+  const onProgress = (ready: number, nodes: number): void => {
+    if (Date.now() - loggedAt < PROGRESS_INTERVAL_MS) return;
+    loggedAt = Date.now();
+    log(`${ready} of ${nodes} nodes are Ready. Press Ctrl-C to cancel.`);
+  };
+  const { session, address } = (serving = await startServing({
+    ...options,
+    listening,
+    onProgress,
+    observer: observer?.see,
+  }));
   console.log(JSON.stringify({ ready: true, server: address, kubeconfig }));
   log(`every node is Ready. Try: kubectl --kubeconfig ${quotePath(kubeconfig)} get nodes`);
   const look = async (): Promise<void> => {

@@ -1,0 +1,19 @@
+import type { World } from './world.ts';
+
+/** A process, and what other components keep about it. */
+const PROCESS_BYTES = 100_000;
+/** The fullest disk is usually etcd's, whose data is also in its key space and in the caches of its clients. */
+const ETCD_COPIES = 2.5;
+
+/** Estimates the bytes of heap that a run takes, because a Web Worker can't measure them. docs/performance.md has its accuracy. */
+export function footprintOf({ hosts, processes }: World): number {
+  let total = 0;
+  let largest = 0;
+  for (const { disk } of hosts.values()) {
+    let bytes = 0;
+    for (const text of disk.current.values()) bytes += text.length;
+    total += bytes;
+    largest = Math.max(largest, bytes);
+  }
+  return processes.size * PROCESS_BYTES + total + largest * ETCD_COPIES;
+}
