@@ -96,6 +96,15 @@ const relays = new Set<RelayPlacement>();
 /** The user's choice since the last run opened. Its branches have the options from before. */
 let allowsWorkers: boolean | undefined;
 
+/** The footprint of each open run, with all its copies. */
+const footprints = new Set<() => number>();
+const FOOTPRINT_INTERVAL_MS = 500;
+/**
+ * Web Workers can't share objects, so their copy of the processes is larger than the thread's. A relay has both while the workers follow,
+ * and a third while they catch up.
+ */
+const COPIES = { off: 1, failed: 1, waiting: 1, workersOnly: 1.4, following: 2.4, rerunning: 3.4 } as const;
+
 /** Real clients reach one run of a page at a time. */
 let link: GatewayLink | undefined;
 let behindGateway: { readonly session: Session; readonly tell: (state: GatewayLinkState) => void } | undefined;
@@ -147,12 +156,22 @@ const hub: HubWorker = {
       congestion: flow.congestion,
     });
     const changedFiles = followLaptop(machines, () => session.filesOf('laptop'));
+    const footprint = (): number =>
+      session.footprint() * COPIES[relay?.state.kind ?? (placement.name === 'in-thread' ? 'off' : 'workersOnly')];
+    footprints.add(footprint);
+    let measuredAt = 0;
+    const reportFootprint = (): void => {
+      if (performance.now() - measuredAt < FOOTPRINT_INTERVAL_MS) return;
+      report({ footprint: { all: [...footprints].reduce((sum, of) => sum + of(), 0), own: session.footprint() } });
+      measuredAt = performance.now();
+    };
     const observe = async (): Promise<void> => {
       if (relay !== undefined) report({ workers: relay.state });
       await session.observe((batch, status) => {
         const files = changedFiles();
         if (files.size > 0) report({ files });
         if (choices.length > 0) report({ choices: choices.splice(0) });
+        if (status.running) reportFootprint();
         flow.send(batch, status);
       }, BATCH);
     };
@@ -187,6 +206,7 @@ const hub: HubWorker = {
         link.open(session, all, gatewayPkiOf(topology, seed, epoch));
       },
       async close() {
+        footprints.delete(footprint);
         if (relay !== undefined) relays.delete(relay);
         await closeGateway();
         await session.stop();

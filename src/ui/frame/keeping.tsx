@@ -11,7 +11,7 @@ import { DrillLayer } from '../drill/drill-layer.tsx';
 import { useDrill } from '../drill/drill-store.ts';
 import { declineOffer, startAutosave, useAutosave } from '../session/autosave.ts';
 import { recordingOfAll } from '../session/branches/branch.ts';
-import { optionsOfRecording } from '../session/options.ts';
+import { isLongBoot, optionsOfRecording } from '../session/options.ts';
 import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { DifferenceCard, InvitationCard } from '../share/replay-cards.tsx';
 import { ShareDialog } from '../share/share-dialog.tsx';
@@ -30,6 +30,7 @@ import { keepForOffline, useOffline } from '../saved-work/offline.ts';
 import { askToPersist, PersistenceCard, watchWork } from '../saved-work/persistence.tsx';
 import { continueRun, SavedRunsDialog } from '../files/saved-runs-dialog.tsx';
 import { downloadFiles, RunSummary } from '../saved-work/saved-work.tsx';
+import { BootCard } from './boot-card.tsx';
 
 const CourseDialog = late(async () => (await import('../lessons/course-dialog.tsx')).CourseDialog);
 const EditorDialog = late(async () => (await import('../lessons/editor-dialog.tsx')).EditorDialog);
@@ -75,6 +76,7 @@ export function Keeping(): ReactNode {
         <InvitationCard />
         <DifferenceCard />
         {hangs ? <HangCard /> : replaying && <ReplayCard />}
+        {started && isLongBoot(run.options) && run.options.recording === undefined && <BootCard started={started} />}
         <BranchCard />
         <PersistenceCard />
         <OfflineCard />

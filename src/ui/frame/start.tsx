@@ -11,7 +11,8 @@ import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
 import { createPage, type Page } from '../session/page.ts';
 import { isLoadError, reportUnexpected } from '../session/problems.ts';
-import { PageContext, RunContext } from '../session/use-run.ts';
+import { PageContext, RunContext, useRunState } from '../session/use-run.ts';
+import { Boundary, inCard, late } from '../widgets/boundary.tsx';
 import { stayAboveKeyboard } from '../widgets/panes/phone.ts';
 import { App } from './app.tsx';
 import { Pane } from './dock/pane.tsx';
@@ -67,9 +68,16 @@ export function Root({ page, children }: { readonly page: Page; readonly childre
   const content = run && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>;
   return (
     <PageContext value={shown}>
-      <RunContext value={run}>{screen ? <screen.View terminal={TERMINAL}>{content}</screen.View> : content}</RunContext>
+      <RunContext value={run}>{screen ? <screen.View terminal={TERMINAL}>{content}</screen.View> : content}{run && <MemoryNotice isOwnRun={shown === page} />}</RunContext>
     </PageContext>
   );
+}
+
+const MemoryDialog = late(async () => (await import('./memory-dialog.tsx')).MemoryDialog);
+
+function MemoryNotice({ isOwnRun }: { readonly isOwnRun: boolean }): ReactNode {
+  const warning = useRunState((state) => state.memoryWarning);
+  return warning && <Boundary part="The memory warning" frame={inCard}><MemoryDialog warning={warning} isOwnRun={isOwnRun} /></Boundary>;
 }
 
 /** A link that the user pastes into the address bar of this tab changes only the hash. */

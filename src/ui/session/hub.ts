@@ -39,6 +39,15 @@ export interface Report {
   /** Changed files of the laptop's home directory, by relative path. Undefined: the file is gone. */
   readonly files?: ReadonlyMap<string, string | undefined>;
   readonly workers?: WorkersState;
+  readonly footprint?: Footprint;
+}
+
+/** Estimated bytes of simulation state. */
+export interface Footprint {
+  /** One copy of this run. */
+  readonly own: number;
+  /** Every copy of every open run, including hidden branches and the standby. */
+  readonly all: number;
 }
 
 export interface Listener {

@@ -36,6 +36,9 @@ export function optionsOfRecording(recording: Recording, gateway: boolean): Open
   };
 }
 
+/** Such a cluster takes long enough, and enough memory, that the page checks its size and offers to cancel. */
+export const isLongBoot = ({ topology }: OpenOptions): boolean => Number(topology['workers']) > 20;
+
 /** Real clients can reach the run, so its private keys must be secret. */
 export function newSecret(): string {
   return bytesToHex(crypto.getRandomValues(new Uint8Array(32)));

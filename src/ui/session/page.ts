@@ -2,7 +2,7 @@ import type { ComponentType, ReactNode } from 'react';
 import { createStore, type StoreApi } from 'zustand';
 import type { GatewayOffer } from './gateway.ts';
 import type { Failure, Hub, OpenOptions } from './hub.ts';
-import { optionsOf } from './options.ts';
+import { isLongBoot, optionsOf } from './options.ts';
 import { createRun, type Run } from './run.ts';
 import { startRun, type Launch, type Started } from './start-run.ts';
 import type { EarlierWork } from './work.ts';
@@ -74,6 +74,7 @@ export function createPage(hub: Hub | undefined, offer: GatewayOffer | undefined
       stopping = state.getState().started?.stop() ?? stopping;
       const run = show(options, earlier);
       await Promise.all([stopping, prepare?.(run)]);
+      if (isLongBoot(options) && !(await (await import('./memory-guard.ts')).confirmSize(run))) return undefined;
       if (hub === undefined || state.getState().run !== run) return undefined;
       const started = startRun(run, hub, offer, launch);
       state.setState({ started });

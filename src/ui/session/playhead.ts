@@ -29,7 +29,7 @@ export interface Playhead {
   setSpeed(speed: Speed): void;
   /** To the next notice, or to a time if no notice comes before it. Resolves to false if it does not get there. */
   skip(until: Micros | undefined): Promise<boolean>;
-  stopSkip(): Promise<void>;
+  stopSkip(pause?: boolean): Promise<void>;
 }
 
 /** The speed `max` of a replay: virtual seconds per second. */
@@ -97,7 +97,7 @@ export function createPlayhead(run: RunStores, control: Control): Playhead {
       if (running && isPast(trace.getState())) replay = startReplay(trace, backToNow);
       return true;
     },
-    stopSkip: () => skip.stop(),
+    stopSkip: (pause) => skip.stop(pause),
   };
 }
 

@@ -33,9 +33,20 @@ export interface RunState {
   readonly endReplay?: () => void;
   /** The hub has not answered for a long time. */
   readonly hangs?: boolean;
+  /** The run waits for the user's decision. */
+  readonly memoryWarning?: MemoryWarning | undefined;
   readonly gateway: GatewayLinkState;
   /** Undefined: the run cannot move between the hub's thread and workers. */
   readonly workers?: WorkersState;
+}
+
+export interface MemoryWarning {
+  readonly isBeforeStart: boolean;
+  /** The estimate for the whole tab. */
+  readonly bytes: number;
+  /** Closes the warning. `proceeds`: the user accepts the risk. */
+  answer(proceeds: boolean): void;
+  readonly answered: Promise<boolean>;
 }
 
 export interface Arriving {

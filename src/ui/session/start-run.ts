@@ -56,6 +56,7 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     (late) => late.withLateReaders(live.model),
     reportUnexpected,
   );
+  const memory = import('./memory-guard.ts').catch(reportUnexpected);
   const loaded = Promise.all([shapes, readers]);
   if (offer !== undefined) run.state.setState({ gateway: { kind: 'connecting' } });
   let stopped = false;
@@ -72,9 +73,13 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     collect(batch.length);
     await pump.drained();
     for (const listener of run.listeners) guard(listener.part ?? A_PART, () => listener.reached(status.now));
+    // This also holds a run that a lesson or a class keeps advancing.
+    await run.state.getState().memoryWarning?.answered;
   };
   const hear = (report: Report): void => {
-    const { workers } = report;
+    const { workers, footprint } = report;
+    if (footprint !== undefined && !stopped)
+      void opening.then(async ({ session }) => (await memory)?.checkGrowth(run, session, footprint));
     if (workers !== undefined) run.state.setState({ workers });
     if (workers?.kind === 'failed') {
       tell(run, `${workers.reason} The cluster keeps running as before.`, true);
