@@ -1,12 +1,6 @@
 import hooks from 'eslint-plugin-react-hooks';
 import tseslint from 'typescript-eslint';
 
-/** React's compiler checks most rules of hooks. It takes longer than all other rules together, so only `npm test -- --full` runs it. */
-const hookRules =
-  process.env['FULL_TESTS'] === undefined
-    ? { 'react-hooks/rules-of-hooks': 'error', 'react-hooks/exhaustive-deps': 'error' }
-    : hooks.configs.flat.recommended.rules;
-
 /** These scripts are older than the rules. Every other file gets them, in any folder. */
 const OLDER_SCRIPTS = [
   'scripts/{bench,bundle,run,setup,start,test}.mjs',
@@ -53,6 +47,6 @@ export default tseslint.config(
       ],
     },
   },
-  { files: ['src/ui/**/*.{ts,tsx}'], plugins: { 'react-hooks': hooks }, rules: hookRules },
+  { files: ['src/ui/**/*.{ts,tsx}'], plugins: { 'react-hooks': hooks }, rules: hooks.configs.flat.recommended.rules },
   { files: ['*.config.ts', '*.config.js'], rules: { 'no-restricted-syntax': 'off' } },
 );

@@ -1,8 +1,6 @@
 import { defineConfig } from '@playwright/test';
+import { selectedTiers, titlePattern } from './scripts/test/tiers.ts';
 import { BROWSER_WORKERS } from './scripts/test/workers.ts';
-
-/** `npm test` runs the journeys tagged `@quick`, `npm test -- --slow` the others, and `npm test -- --full` both. */
-const full = process.env['FULL_TESTS'];
 
 /** `E2E_PORT` lets several checkouts run their browser tests at the same time. */
 const port = Number(process.env['E2E_PORT'] ?? 4398);
@@ -10,8 +8,8 @@ const port = Number(process.env['E2E_PORT'] ?? 4398);
 /** The built page in Chromium. `PAGE` names another address where it is served already. */
 export default defineConfig({
   testDir: 'e2e',
-  ...(full === undefined && { grep: /@quick/ }),
-  ...(full === 'only' && { grepInvert: /@quick/ }),
+  grep: titlePattern('browser', selectedTiers()),
+  forbidOnly: process.env['TEST_TIERS'] !== undefined,
   reporter: [['list'], ['./scripts/test/browser-skips.ts']],
   reportSlowTests: { max: 10, threshold: 15_000 },
   // Slow machines need minutes for a whole run.

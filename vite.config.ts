@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
+import { readdirSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { buildId } from './scripts/plugins/build-id.mjs';
 import { firstLoadGroup } from './scripts/plugins/first-load.mjs';
 import { kubernetesTexts } from './scripts/plugins/kubernetes-texts.mjs';
@@ -13,6 +13,8 @@ import { lessonHeaders } from './scripts/plugins/lesson-headers.mjs';
 import { nodeGuest } from './scripts/plugins/node-guest.mjs';
 import { workerEntries } from './scripts/plugins/worker-entries.mjs';
 import { addLicenses, collectLicenses } from './scripts/plugins/worker-licenses.mjs';
+import { LongestFirst } from './scripts/test/longest-first.ts';
+import { selectedTiers, tiersOfFile, titlePattern } from './scripts/test/tiers.ts';
 import { V8_FLAGS } from './scripts/test/v8-flags.mjs';
 import { UNIT_WORKERS } from './scripts/test/workers.ts';
 import { GatewayNames } from './src/api/protocols/page-gateway.ts';
@@ -21,50 +23,19 @@ import { gatewayPlugin } from './src/gateway/vite-gateway.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
-/** `npm test -- --full` sets it: then the slow tests run, too. */
-const full = process.env['FULL_TESTS'] !== undefined;
-/** `npm test -- --slow` runs only those. */
-const suffix = process.env['FULL_TESTS'] === 'only' ? 'full.test' : 'test';
-
 /** A folder with bundles of all tests, which `npm test` makes. */
 const bundles = process.env['TEST_BUNDLES'];
 
-/** The longest tests. Some wait for real clients while others compute. */
-const LONGEST = [
-  'scenarios',
-  'planted-bugs',
-  'lessons-1',
-  'lessons-2',
-  'lessons-3',
-  'exam-tasks',
-  'releases',
-  'stories',
-  'applications',
-  'parity-more',
-  'mistakes',
-  'parity',
-  'acceptance',
-  'verbs',
-  'gateway',
-  'clients',
-  'behaviour',
-  'golden',
-  'recordings',
-  'outages',
-  'limits',
-  'drill',
-  'etcd-run',
-];
-
-/** Starts the longest tests first. Otherwise, one of them would run alone at the end. */
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => {
-      const place = LONGEST.findIndex((name) => moduleId.includes(`/${name}.`));
-      return place < 0 ? LONGEST.length : place;
-    };
-    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
-  }
+function unitTestFiles(): string[] {
+  return (
+    readdirSync(at('./src'), { recursive: true, encoding: 'utf8' })
+      .map((path) => `src/${path.replaceAll('\\', '/')}`)
+      .filter((path) => tiersOfFile(path).some((tier) => selectedTiers().includes(tier)))
+      // vi.mock can't replace a module inside a bundle, so tests that use it always run from their sources.
+      .map((path) =>
+        bundles === undefined || path.includes('.mocked.') ? path : path.replace(/^src(.*)\.tsx?$/, `${bundles}$1.js`),
+      )
+  );
 }
 
 /** Tells the service worker (workers/offline.ts) which files the build has. */
@@ -167,13 +138,10 @@ export default defineConfig({
     },
   },
   test: {
-    // vi.mock can't replace a module inside a bundle, so tests that use it always run from their sources.
-    include:
-      bundles === undefined
-        ? [`src/**/*.${suffix}.{ts,tsx}`]
-        : [`${bundles}/**/*.${suffix}.js`, `src/**/*.mocked.${suffix}.{ts,tsx}`],
+    include: unitTestFiles(),
+    testNamePattern: titlePattern('unit', selectedTiers()),
     setupFiles: ['scripts/test/oldest-node.ts'],
-    exclude: full ? [] : ['**/*.full.test.*'],
+    exclude: [],
     server: { deps: { external: [/\/\.cache\/tests\/shared\//] } },
     testTimeout: 240_000,
     hookTimeout: 240_000,

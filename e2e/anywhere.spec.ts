@@ -35,7 +35,7 @@ test('any server can serve the page from any folder, and its policy still applie
   }
 });
 
-test('without shared memory, an error in a worker is a crash with a reason, and the page stays usable', async ({
+test('without shared memory, an error in a worker is a crash with a reason, and the page stays usable @sweep', async ({
   page,
 }) => {
   const served = await serveDist('/');

@@ -74,7 +74,7 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
   await expect(worker).toHaveAttribute('data-look', 'plain');
 });
 
-test.describe('on a touch screen', () => {
+test.describe('on a touch screen @sweep', () => {
   test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
   test('taps scale an application, show the system pods and inject a fault', async ({ page }) => {
@@ -92,7 +92,7 @@ test.describe('on a touch screen', () => {
   });
 });
 
-test('500 pods on 20 workers become counts that fit the window', async ({ page }) => {
+test('500 pods on 20 workers become counts that fit the window @sweep', async ({ page }) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=20&placement=in-thread');
   await page.getByRole('tab', { name: 'Apps' }).click();
   await expect(view(page)).toContainText('No applications are running yet');
@@ -111,7 +111,7 @@ test('500 pods on 20 workers become counts that fit the window', async ({ page }
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-large.png` });
 });
 
-test('beside a panel, everything keeps to its box, lines follow the rows, and an outage counts on', async ({
+test('beside a panel, everything keeps to its box, lines follow the rows, and an outage counts on @sweep', async ({
   page,
 }) => {
   const cluster = await openCluster(page, EXAMPLE.slice(2));

@@ -27,7 +27,7 @@ for (const placement of ['workers', 'in-thread'])
     }
   });
 
-for (const [start, options] of Object.entries({ 'by default': '', 'all workers at once': '&placement=workers' }))
+for (const [start, options] of Object.entries({ 'by default': '', 'all workers at once @sweep': '&placement=workers' }))
   test(`a cluster with JavaScript and Helm runs in Firefox, and Node replays its run to the same hash: ${start}`, async ({
     baseURL,
   }) => {

@@ -144,7 +144,7 @@ test('the map follows kubeadm on bare machines, and the inspector removes a comp
   await expect(page.locator('main [data-state="exited"]')).toHaveCount(0);
 });
 
-test.describe('on a phone', () => {
+test.describe('on a phone @sweep', () => {
   test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
 
   test('a part is added with two taps, and the saved run reopens in the builder', async ({ page }) => {

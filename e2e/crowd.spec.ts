@@ -21,7 +21,7 @@ test.afterAll(() => page.close());
 const machine = (name: string) => cluster.target(`machine:${name}`);
 const title = () => page.getByRole('complementary', { name: 'inspector' }).getByRole('heading', { level: 2 });
 
-test('the page lets machines share workers, and a click opens a tile', async () => {
+test('the page lets machines share workers, and a click opens a tile @sweep', async () => {
   expect((await statusOf(page)).placement).toBe('pool');
   await expect(cluster.target('component:worker-100/kubelet')).toHaveCount(0);
   await machine('worker-100').click();
@@ -30,7 +30,7 @@ test('the page lets machines share workers, and a click opens a tile', async () 
   await expect(title()).toHaveText('kubelet on worker-100');
 });
 
-test('the arrow keys go from worker to worker, and Enter selects one', async () => {
+test('the arrow keys go from worker to worker, and Enter selects one @sweep', async () => {
   await expect(page.getByRole('group', { name: /^151 workers; / })).toHaveCount(1);
   await machine('worker-1').press('ArrowRight');
   await expect(machine('worker-2')).toBeFocused();
@@ -39,7 +39,7 @@ test('the arrow keys go from worker to worker, and Enter selects one', async () 
   await page.getByRole('button', { name: 'Close the inspector' }).click();
 });
 
-test('a fault falls on the machine under the pointer; Belief shows who has not heard of it', async () => {
+test('a fault falls on the machine under the pointer; Belief shows who has not heard of it @sweep', async () => {
   // After 40 s, the control plane notices.
   await pauseRun(page);
   await dropFault(cluster, 'power-off', machine('worker-57'));
@@ -52,7 +52,7 @@ test('a fault falls on the machine under the pointer; Belief shows who has not h
   await resumeRun(page);
 });
 
-test('a zoomed map has the cards of a small cluster, and a click selects a pod', async () => {
+test('a zoomed map has the cards of a small cluster, and a click selects a pod @sweep', async () => {
   await run(cluster, `kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"worker-80"}}'`);
   await machine('worker-80').hover();
   while ((await boxOf(machine('worker-80'))).width < 420) await page.mouse.wheel(0, -100);

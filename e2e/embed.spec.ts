@@ -126,7 +126,7 @@ test.describe.serial('slides', () => {
     ['lanes', /elections/],
     ['charts&charts=deployment/web+pods', /Metrics: web.*\d Ready, \d desired/s],
   ] as const)
-    test(`a frame shows the view ${words}`, async ({ page }) => {
+    test(`a frame shows the view ${words} @sweep`, async ({ page }) => {
       const frame = await start(page, iframe.replace('view=map', `view=${words}`));
       await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
       await expect(frame.locator('[data-view]')).toContainText(text);
@@ -152,13 +152,13 @@ test('only embed.html may be framed, and a bad address names its cause', async (
   }
 });
 
-test('a frame sets up an example, whose steps work without a terminal', async ({ page, baseURL }) => {
+test('a frame sets up an example, whose steps work without a terminal @sweep', async ({ page, baseURL }) => {
   const frame = await start(page, frameOf(`${baseURL}/embed.html#example=self-healing&controlPlanes=1&workers=2`));
   await frame.getByRole('button', { name: 'Delete a Pod' }).click();
   await expect(frame.getByRole('region', { name: 'story' })).toContainText(/deleted|replaced/);
 });
 
-test('a frame plays a lesson', async ({ page, baseURL }) => {
+test('a frame plays a lesson @sweep', async ({ page, baseURL }) => {
   const lesson = seal(await readFile('src/ui/lessons/fixtures/pull-the-plug.md', 'utf8'));
   const frame = await start(page, frameOf(`${baseURL}/embed.html#lesson-text=${lesson}`));
   await expect(frame.getByRole('region', { name: 'lesson' })).toHaveAttribute('data-step', '0');

@@ -86,7 +86,7 @@ test('self-healing: a deleted pod gets a replacement', async () => {
   await expect(page.locator('[data-pods][data-endpoint="live"]')).toHaveCount(3);
 });
 
-test('rolling update: a broken image stops halfway, and the undo repairs it', async () => {
+test('rolling update: a broken image stops halfway, and the undo repairs it @sweep', async () => {
   const { row, pods, step, card, story, picture } = await open('rolling-update');
   await step('Roll out nginx:1.28', 4);
   await expect(row('Deployment shop')).toContainText('updating');
@@ -102,7 +102,7 @@ test('rolling update: a broken image stops halfway, and the undo repairs it', as
   await expect(row('Deployment shop')).toContainText('nginx:1.28 ReplicaSet, revision 4 · 4 of 4 Ready');
 });
 
-test('readiness: a busy pod and a wrong selector leave the Service', async () => {
+test('readiness: a busy pod and a wrong selector leave the Service @sweep', async () => {
   const { pods, step, card, picture } = await open('readiness');
   await step('Make a Pod busy', 5);
   await expect(pods('unready')).toHaveCount(1);
@@ -136,7 +136,7 @@ test('power off: visitors fail until the cluster notices, and the pods move five
   await picture();
 });
 
-test('etcd: two members elect a leader, and one alone has no quorum', async () => {
+test('etcd: two members elect a leader, and one alone has no quorum @sweep', async () => {
   const { step, story, picture } = await open('quorum', 3);
   await step('Power off the leader', 5);
   await expect(story).toContainText(/leader|leads/);
@@ -153,7 +153,7 @@ test('etcd: two members elect a leader, and one alone has no quorum', async () =
   await expect(strip).toContainText(/etcd 3 of 3, leader cp-\d/);
 });
 
-test('jobs: a Job makes progress, and a CronJob counts down', async () => {
+test('jobs: a Job makes progress, and a CronJob counts down @sweep', async () => {
   const { row, pods, step, picture } = await open('jobs');
   await expect(row('Job import')).toContainText('0 of 6 done');
   await passTime(page, 48);
@@ -168,7 +168,7 @@ test('jobs: a Job makes progress, and a CronJob counts down', async () => {
   await expect.poll(() => pods('done').count()).toBeGreaterThanOrEqual(7);
 });
 
-test('StatefulSet: a pod on a lost node waits for a person, and its disk follows it', async () => {
+test('StatefulSet: a pod on a lost node waits for a person, and its disk follows it @sweep', async () => {
   const { row, step, story, picture } = await open('stateful-set');
   const pod = page.getByRole('button', { name: /^db-1,/ });
   const before = await pod.getAttribute('data-host');
@@ -185,7 +185,7 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
   await expect(row('StatefulSet db').locator('div', { has: pod }).last()).toContainText('data-db-1');
 });
 
-test('DNS and NetworkPolicy: a policy is a barrier for one caller', async () => {
+test('DNS and NetworkPolicy: a policy is a barrier for one caller @sweep', async () => {
   const { row, step, story, terminal, picture } = await open('network-policy');
   await expect(page.locator('[data-call="open"]')).toHaveCount(2);
   await step('Look up the name', 1);
@@ -200,7 +200,7 @@ test('DNS and NetworkPolicy: a policy is a barrier for one caller', async () => 
   await expect(story).toContainText('DNS is down');
 });
 
-test('Ingress: each site reaches its pods through one load balancer', async () => {
+test('Ingress: each site reaches its pods through one load balancer @sweep', async () => {
   const { row, card, step, picture } = await open('ingress');
   await expect(card('balancer')).toContainText('203.0.113.');
   await expect(card('ingress')).toContainText('shop.example → shop blog.example → blog');
@@ -220,7 +220,7 @@ test('Ingress: each site reaches its pods through one load balancer', async () =
   await picture();
 });
 
-test('autoscaling: a rush of visitors adds pods, and they go again', async () => {
+test('autoscaling: a rush of visitors adds pods, and they go again @sweep', async () => {
   const { row, step, story, picture } = await open('autoscaling');
   await passTime(page, 45);
   // A crowded row hides the word "wanted", so the visible text can lack it.
@@ -241,7 +241,7 @@ for (const [name, harms, sentence, cures] of [
   ['liveness-rush', { 'Send a traffic spike': 30 }, /probe/i, { 'Raise the probe timeout': 5, 'Add a Pod': 40 }],
   ['retry-storm', { 'Send a traffic spike': 5, 'End the spike': 20 }, /retr/i, { 'Stop the retries': 50 }],
 ] as const)
-  test(`${name}: the steps overload the shop and cure it`, async () => {
+  test(`${name}: the steps overload the shop and cure it @sweep`, async () => {
     const { step, story, picture } = await open(name);
     for (const [label, seconds] of Object.entries(harms)) await step(label, seconds);
     await expect.poll(async () => (await passTime(page, 2), story.innerText())).toMatch(sentence);

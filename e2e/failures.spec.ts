@@ -60,7 +60,7 @@ const WRONG: Readonly<Record<string, string>> = {
   'services/specs/default/list': '[1]',
 };
 
-test('values of a wrong shape harm no view, and an error of a reader is named once', async ({ page }) => {
+test('values of a wrong shape harm no view, and an error of a reader is named once @sweep', async ({ page }) => {
   const cluster = await openCluster(page, TINY);
   // Some of the later values stop the API server, so the dashboard gets its own one first.
   await tab(page, 'Dashboard').click();
@@ -232,7 +232,7 @@ test('a missing file fails one panel, which loads when the file is back', async 
   await expect(page.getByRole('region', { name: 'dashboard' })).toBeVisible();
 });
 
-test('the parts of the other pages fail alone', async ({ page }) => {
+test('the parts of the other pages fail alone @sweep', async ({ page }) => {
   await breakLabels(page, ['dashboard', 'timeline', 'lesson']);
   await page.goto('./dashboard.html');
   await expect(failures(page)).toHaveText([/The dashboard stopped working/]);

@@ -56,7 +56,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   expect(problems).toEqual([]);
 });
 
-test('a learner plays the lesson on a canary release', async ({ page }) => {
+test('a learner plays the lesson on a canary release @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('canary');
   for (const [step, guess] of ([/more specific/, 30, /small share/, undefined, undefined] as const).entries()) {

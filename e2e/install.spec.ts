@@ -164,7 +164,7 @@ test('the tarball gives the command and the library, which write nothing into th
   expect(packageFiles(project)).toEqual(files);
 });
 
-test('the git URL gives the command', async ({ page }) => {
+test('the git URL gives the command @sweep', async ({ page }) => {
   test.slow();
   // A repository of its own also has the changes that are not committed yet.
   const repository = join(scratch, 'kubarium.git');
@@ -180,7 +180,7 @@ test('the git URL gives the command', async ({ page }) => {
   await expectPageAndKubectl(await install(...words), page);
 });
 
-test('the command of a checkout builds what it lacks, and again after a change', async () => {
+test('the command of a checkout builds what it lacks, and again after a change @sweep', async () => {
   for (const name of ['scripts', 'src', 'package.json', 'package-lock.json', 'tsconfig.json'])
     cpSync(name, join(scratch, name), { recursive: true });
   symlinkSync(resolve('node_modules'), join(scratch, 'node_modules'));

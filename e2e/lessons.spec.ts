@@ -280,7 +280,7 @@ kubectl create -f pod.yaml
   wait ready-pods 1
 '''`.replaceAll("'''", '```');
 
-test('goals name a mistake, and Show me works after it', async ({ page }) => {
+test('goals name a mistake, and Show me works after it @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   const goals = lesson.panel.getByRole('region', { name: 'goals' });
   await page.goto(`./#${fragmentOf({ text: TWO_STEPS })}&placement=in-thread`);
@@ -318,7 +318,7 @@ fault clock-skew worker-1 +2s
 wait configmap/never
 ~~~`;
 
-test('an exercise marks no fault, and never says that all is well', async ({ page }) => {
+test('an exercise marks no fault, and never says that all is well @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   await page.goto(`./#${fragmentOf({ text: SKEWED })}&placement=in-thread`);
   await lesson.ready();
@@ -333,7 +333,7 @@ test('an exercise marks no fault, and never says that all is well', async ({ pag
   await expect(clues).toHaveCount(2);
 });
 
-test('a beginner types a manifest key by key', async ({ page }) => {
+test('a beginner types a manifest key by key @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('first-pod');
   for (let step = 0; step < 2; step++) {

@@ -165,7 +165,7 @@ test('nothing that is kept for offline use holds the secret of the gateway', asy
   expect(await keptBytes(page)).toBeLessThanOrEqual(Number(promised) * MB);
 });
 
-test('the copy starts late, and goes on in small steps', async ({ page }) => {
+test('the copy starts late, and goes on in small steps @sweep', async ({ page }) => {
   const steps = await watchSteps(page);
   await openCluster(page, BARE);
   await openChoice(page);
@@ -195,7 +195,7 @@ test('the copy starts late, and goes on in small steps', async ({ page }) => {
   });
 });
 
-test('with Save-Data, the page asks first', async ({ page }) => {
+test('with Save-Data, the page asks first @sweep', async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
   const steps = await watchSteps(page);
   await openCluster(page, BARE);
@@ -207,7 +207,7 @@ test('with Save-Data, the page asks first', async ({ page }) => {
   await expect.poll(steps).toBeGreaterThan(0);
 });
 
-test('a phone asks first, remembers a refusal, and still opens offline', async ({ browser }) => {
+test('a phone asks first, remembers a refusal, and still opens offline @sweep', async ({ browser }) => {
   const context = await browser.newContext({ ...devices['Pixel 7'], serviceWorkers: 'allow' });
   const page = await context.newPage();
   const served = await serveDist('/');

@@ -80,7 +80,7 @@ test('a learner mends an operator, and its other replica takes over', async ({ p
   expect(lesson.problems).toEqual([]);
 });
 
-test('a learner changes the rule of a scheduler', async ({ page }) => {
+test('a learner changes the rule of a scheduler @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('scheduler');
   await lesson.answer('They stay Pending');

@@ -50,7 +50,7 @@ test('a learner predicts, types with the row of keys, and powers a machine off',
   expect(lesson.problems).toEqual([]);
 });
 
-test('a beginner looks up a term, and finds Apply and the course’s search on the screen', async ({ page }) => {
+test('a beginner looks up a term, and finds Apply and the course’s search on the screen @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   const tab = (name: string) => page.getByRole('tablist', { name: 'parts' }).getByRole('tab', { name });
   let loadEditor = () => {};

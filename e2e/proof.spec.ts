@@ -84,7 +84,10 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   await expect(card).toHaveCount(0);
 });
 
-test('Why? quotes the log, and replays the run to find a cause that no record shows', async ({ page, context }) => {
+test('Why? quotes the log, and replays the run to find a cause that no record shows @sweep', async ({
+  page,
+  context,
+}) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=1&cloud=false&placement=in-thread');
   const edit = 'ssh worker-1 sudo tee /etc/resolv.conf';
   await run(cluster, `echo nameserver 127.0.0.53 | ${edit}`);

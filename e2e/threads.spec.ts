@@ -50,7 +50,7 @@ test('workers end in a long hurry and come back, and the user can choose one thr
   await expect(dialog.getByRole('status')).toHaveText('The cluster is running in one thread.');
 });
 
-test('a phone uses one thread until its user asks for workers', async ({ browser }) => {
+test('a phone uses one thread until its user asks for workers @sweep', async ({ browser }) => {
   const context = await browser.newContext({ ...devices['Pixel 7'], serviceWorkers: 'block' });
   const page = await context.newPage();
   await page.goto(`./${SMALLEST}`);

@@ -48,7 +48,7 @@ test('a translated lesson works from the guess to Why?', async ({ page }) => {
   expect(lesson.problems).toEqual([]);
 });
 
-test('translated panels and dialogs stay current, and keep names and code', async ({ page }) => {
+test('translated panels and dialogs stay current, and keep names and code @sweep', async ({ page }) => {
   const { target, terminal } = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
   await page.evaluate(startTranslator, 'merge' as const);
   await pasteLine(page, 'kubectl create deployment web --image=nginx');

@@ -72,7 +72,7 @@ test('a panel whose chunk is gone offers the new version, and a lost connection 
   await expectWorkAfterUpdate(page);
 });
 
-test("a command whose chunk is gone from the simulation's worker offers the new version", async ({ page }) => {
+test("a command whose chunk is gone from the simulation's worker offers the new version @sweep", async ({ page }) => {
   await publishRelease();
   await pasteLine(page, 'kubectl explain pod.spec.nodeName');
   await resumeRun(page);

@@ -67,7 +67,10 @@ for (const [placement, options] of [
     await expect.poll(replayed, SLOWLY).toMatchObject({ now: recording?.until, hash: recording?.hash });
   });
 
-test('WebKit plays a step of a lesson, and its editor checks and applies a manifest', async ({ webkit, baseURL }) => {
+test('WebKit plays a step of a lesson, and its editor checks and applies a manifest @sweep', async ({
+  webkit,
+  baseURL,
+}) => {
   const stage = () =>
     webkit.evaluate(() => document.querySelector('[aria-label="lesson"]')?.getAttribute('data-stage'));
   await webkit.goto(new URL('icon.svg', baseURL));

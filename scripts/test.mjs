@@ -1,7 +1,7 @@
-// `npm test [-- [--full | --slow] [CHECK …] [FILE …]]`: installs what the checks need, then runs them, cheapest first. The last line counts them.
-// It stops after the first stage that fails. `--full` adds `*.full.test.ts`, the browser tests without `@quick` in their title, the format,
-// all rules of hooks, and more random runs. `--slow` runs only what `--full` adds.
-// With files, the checks `unit` and `browser` run every test in these and no others.
+// `npm test [-- [--ci | --sweep | --slow | --full] [--shard=N/COUNT] [CHECK …] [FILE …]]`: installs what the checks need, then runs them,
+// cheapest first. It stops after the first stage that fails, and its last line counts the checks. CONTRIBUTING.md describes the tiers.
+// With files and no tier, the checks `unit` and `browser` run every test in these files.
+import { randomInt } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
@@ -10,19 +10,27 @@ import { fork, spawn } from 'node:child_process';
 import { bundleTests } from './test/bundle-tests.mjs';
 import { realClients } from './test/real-clients.mjs';
 import { V8_FLAGS } from './test/v8-flags.mjs';
-import { ensureBuild, ensurePackages, root } from './setup.mjs';
+import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
 import { builtWorkers } from './plugins/worker-entries.mjs';
+
+const TIER_FLAGS = {
+  '--ci': ['ci'],
+  '--sweep': ['sweep'],
+  '--slow': ['ci', 'sweep'],
+  '--full': ['quick', 'ci', 'sweep'],
+};
+const USAGE = `usage: npm test -- [${Object.keys(TIER_FLAGS).join(' | ')}] [--shard=N/COUNT] [CHECK …] [FILE …]`;
+
+const flags = process.argv.slice(2).filter((word) => word.startsWith('-'));
+const words = process.argv.slice(2).filter((word) => !flags.includes(word));
+const files = words.filter((word) => /[./]/.test(word));
+const shard = flags.filter((flag) => /^--shard=[1-9]\d*\/[1-9]\d*$/.test(flag));
+const chosen = flags.filter((flag) => !shard.includes(flag)).flatMap((flag) => TIER_FLAGS[flag] ?? fail(USAGE));
+const tiers = chosen.length > 0 ? [...new Set(chosen)] : files.length > 0 ? TIER_FLAGS['--full'] : ['quick'];
+const env = { ...process.env, TEST_TIERS: tiers.join() };
 
 ensurePackages();
 realClients();
-const slow = process.argv.includes('--slow');
-const full = slow || process.argv.includes('--full');
-const words = process.argv.slice(2).filter((word) => word !== '--full' && word !== '--slow');
-const files = words.filter((word) => /[./]/.test(word));
-const env = {
-  ...process.env,
-  ...(full || files.length > 0 ? { FULL_TESTS: slow && files.length === 0 ? 'only' : '1' } : {}),
-};
 const wantsBrowser = words.length === files.length || words.includes('browser');
 const bin = (...path) => join(root, 'node_modules', ...path);
 const start = (args) => spawn(process.execPath, args, { cwd: root, stdio: 'inherit', env });
@@ -33,12 +41,12 @@ const node =
     passes(start(args));
 
 function findBrowsers() {
-  const child = fork(join(root, 'scripts', 'test', 'find-browsers.mjs'), full ? ['--all'] : []);
+  const child = fork(join(root, 'scripts', 'test', 'find-browsers.mjs'), env.TEST_TIERS === 'quick' ? [] : ['--all']);
   return passes(child.on('message', (paths) => Object.assign(env, paths)));
 }
 
 const hasBrowsers = wantsBrowser && findBrowsers();
-const playwright = node(bin('@playwright', 'test', 'cli.js'), 'test', ...files);
+const playwright = node(bin('@playwright', 'test', 'cli.js'), 'test', ...shard, ...files);
 
 /** The lowest priority. */
 const IDLE = 19;
@@ -52,16 +60,29 @@ const whenIdle =
     return passes(child);
   };
 
-/** `--slow` follows `npm test`, which has already found most mistakes of style. */
-const styleCheck = slow ? whenIdle : node;
-
 /** gzip bytes that index.html loads before the user opens anything. */
 const FIRST_LOAD_LIMIT = 340 * 1024;
 /** gzip bytes of all code that a worker loads at its start. Each machine has one. */
 const WORKER_LIMIT = 200 * 1024;
 
-/** Random runs on every core. `npm run fuzz` runs more and shrinks failures. */
-const SEEDS = ['--seeds', full ? '10' : '1', '--minutes', full ? '10' : '4', '--etcd', '0', '--shrink', '0'];
+/** The sweep's random runs for each Kubernetes version, over all shards. `npm run fuzz` runs more and shrinks failures. */
+const SWEEP_SEEDS = 5;
+
+function seeds() {
+  const fuzz = [
+    '--single-threaded-gc',
+    '--no-flush-bytecode',
+    join('scripts', 'run.mjs'),
+    'src/bin/fuzz.ts',
+    '--etcd=0',
+    '--shrink=0',
+  ];
+  if (!tiers.includes('sweep')) return whenIdle(...fuzz, '--seeds=1', '--minutes=4')();
+  const count = Math.ceil(SWEEP_SEEDS / Number(shard[0]?.split('/')[1] ?? 1));
+  const fresh = [`--seed=${randomInt(1, 100_000_000)}`, `--seeds=${count}`, '--kubernetes-version=all'];
+  console.log(`Fresh seeds: npm run fuzz -- ${fresh.join(' ')} --etcd=0`);
+  return whenIdle(...fuzz, ...fresh)();
+}
 
 /** Files that have not changed need no second check. */
 const cachedIn = (name) => ['--cache', '--cache-strategy', 'content', '--cache-location', join('.cache', name)];
@@ -70,7 +91,7 @@ async function unit() {
   const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test', 'summary.mjs')}`];
   env.TEST_BUNDLES = await bundleTests();
   const names = files.map((file) => file.replace(/^src\//, '').replace(/\.tsx?$/, ''));
-  return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...names)();
+  return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...shard, ...names)();
 }
 
 function sizes() {
@@ -108,18 +129,11 @@ const groups = [
     ['types', node(bin('typescript-native', 'bin', 'tsc'), '--noEmit', '-p', 'tsconfig.json')],
     [
       'lint',
-      styleCheck(
-        ...V8_FLAGS,
-        bin('eslint', 'bin', 'eslint.js'),
-        slow ? 'src/ui' : '.',
-        '--max-warnings',
-        '0',
-        ...cachedIn('eslint'),
-      ),
+      whenIdle(...V8_FLAGS, bin('eslint', 'bin', 'eslint.js'), '.', '--max-warnings', '0', ...cachedIn('eslint')),
     ],
     [
       'format',
-      styleCheck(
+      whenIdle(
         ...V8_FLAGS,
         bin('prettier', 'bin', 'prettier.cjs'),
         '--check',
@@ -137,10 +151,7 @@ const groups = [
   ],
   [['unit', unit]],
   [
-    [
-      'seeds',
-      whenIdle('--single-threaded-gc', '--no-flush-bytecode', join('scripts', 'run.mjs'), 'src/bin/fuzz.ts', ...SEEDS),
-    ],
+    ['seeds', seeds],
     ['browser', async () => (await hasBrowsers) && playwright()],
   ],
 ];
@@ -149,8 +160,14 @@ const groups = [
 const OUTLASTING = ['lint', 'format'];
 
 const only = words.filter((word) => !files.includes(word));
-const leftOut = slow ? ['types', 'sizes', 'late modules'] : full ? [] : ['format'];
-const isWanted = ([name]) => (only.length === 0 ? !leftOut.includes(name) : only.includes(name));
+const CHECKS = {
+  quick: ['build', 'sizes', 'late modules', 'unit', 'browser'],
+  ci: ['types', 'lint', 'format', 'build', 'unit', 'seeds', 'browser'],
+  sweep: ['build', 'unit', 'seeds', 'browser'],
+};
+const unknown = only.find((word) => !groups.flat().some(([name]) => name === word));
+if (unknown !== undefined) fail(`There is no check named ${unknown}.\n${USAGE}`);
+const isWanted = ([name]) => (only.length === 0 ? tiers.flatMap((tier) => CHECKS[tier]) : only).includes(name);
 let passed = 0;
 let failed = 0;
 

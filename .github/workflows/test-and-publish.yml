@@ -1,4 +1,4 @@
-# Runs the tests. If they pass on main, it publishes the page. In the repository's settings, Pages needs the source "GitHub Actions".
+# Runs the stages of .ci/run as parallel jobs. If they pass on main, it publishes the page. In the repository's settings, Pages needs the source "GitHub Actions".
 name: Test and publish
 
 on:
@@ -11,31 +11,43 @@ permissions:
   contents: read
 
 jobs:
-  test:
-    # This image has Chrome and Firefox.
+  quick:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    env:
-      # Ubuntu's AppArmor rules allow the sandbox of this Chrome.
-      CHROMIUM: /usr/bin/google-chrome
-      # The same rules may keep WebKitGTK's sandbox from starting, so this job doesn't install it.
-      ALLOWED_SKIPS: webkit
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
           node-version: '20'
-          cache: npm
-      - run: .ci/run
+      - run: npm test
       - uses: actions/upload-pages-artifact@v5
         if: github.ref == 'refs/heads/main'
         with:
           path: dist
 
+  ci:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        checks:
+          - types lint format seeds
+          - build unit --shard=1/2
+          - build unit --shard=2/2
+          - build browser --shard=1/2
+          - build browser --shard=2/2
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: npm test -- --ci ${{ matrix.checks }}
+
   publish:
-    needs: test
+    needs: [quick, ci]
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
     concurrency: pages

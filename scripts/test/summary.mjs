@@ -1,5 +1,7 @@
-// A Vitest reporter. It ends the log with the slowest files, the failed files, and each skipped test with its reason.
+// A Vitest reporter. It saves the files' durations, and ends the log with the slowest files, the failed files, and each skipped test with its reason.
 import { isAllowedSkip, SKIP_REASONS } from '../../src/lib/skips.testing.ts';
+import { saveDurations } from './durations.ts';
+import { selectedTiers, titlePattern } from './tiers.ts';
 
 const MAX_SLOW_FILES = 10;
 
@@ -10,12 +12,18 @@ const reasonOf = (test) => test.result().note ?? SKIP_REASONS.clients;
 
 export default class Summary {
   onTestRunEnd(modules) {
+    const pattern = titlePattern('unit', selectedTiers());
+    const testsOf = (module, state) =>
+      [...module.children.allTests(state)].filter(({ fullName }) => pattern.test(fullName));
+    saveDurations(
+      modules.filter((module) => testsOf(module).length > 0).map((module) => [module.moduleId, secondsOf(module)]),
+    );
     console.log('Slowest files:');
     for (const module of modules.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, MAX_SLOW_FILES))
       console.log(`${secondsOf(module).toFixed(1).padStart(7)} s  ${sourceOf(module)}`);
     for (const module of modules.filter((each) => !each.ok())) console.log(`Failed: ${sourceOf(module)}`);
 
-    const skipped = modules.flatMap((module) => [...module.children.allTests('skipped')]);
+    const skipped = modules.flatMap((module) => testsOf(module, 'skipped'));
     if (skipped.length === 0) return;
     console.log(`Skipped ${skipped.length} tests (see "Skipped tests" in CONTRIBUTING.md):`);
     for (const test of skipped) console.log(`  ${sourceOf(test.module)}: ${test.fullName}: ${reasonOf(test)}`);

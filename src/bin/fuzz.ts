@@ -1,11 +1,13 @@
 // `npm run fuzz [-- --seeds 50] [--seed 1] [--minutes 10] [--jobs N] [--shrink 60] [--etcd 4] [--faults any|leaders|clocks]`: random runs
 // on every core. Each seed is a run of a whole cluster and `--etcd` runs of etcd alone. It prints progress on stderr and a JSON summary on
-// stdout. It shrinks a failing run, prints the command that replays it, and exits with code 1.
+// stdout. It shrinks a failing run, prints the command that replays it, and exits with code 1. With
+// `--kubernetes-version 1.35|1.36|all`, each version gets `--seeds` seeds of its own.
 import { availableParallelism } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { setFlagsFromString } from 'node:v8';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { faultStyleOf, replayCommand } from '../verification/fuzz/command-line.ts';
+import type { MinorVersion } from '../api/releases.ts';
+import { faultStyleOf, replayCommand, versionsOf } from '../verification/fuzz/command-line.ts';
 import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import type { FaultStyle } from '../verification/fuzz/faults.ts';
@@ -17,6 +19,7 @@ interface Settings {
   readonly shrink: number;
   readonly etcd: number;
   readonly faults: FaultStyle;
+  readonly versions: readonly MinorVersion[];
 }
 
 /** The result of a seed, as its thread reports it. */
@@ -34,9 +37,9 @@ const ETCD_SECONDS = 20;
 const ROOMY = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 const COUNTED = ['acknowledgedWrites', 'elections', 'faults', 'podsStarted', 'operations', 'visits', 'events'] as const;
 
-async function runSeed(seed: number, { minutes, shrink, etcd, faults }: Settings): Promise<Outcome> {
+async function runSeed(seed: number, { minutes, shrink, etcd, faults, versions }: Settings): Promise<Outcome> {
   const started = performance.now();
-  const plan = planOf(seed, minutes, faults);
+  const plan = planOf(seed, minutes, faults, versions[seed % versions.length]);
   const report = await runPlan(plan);
   const problems = judge(report, minutes);
   if (problems.length > 0) problems.push(replayCommand(plan, minutes));
@@ -55,7 +58,7 @@ async function runSeed(seed: number, { minutes, shrink, etcd, faults }: Settings
   return {
     seed,
     counts: { ...counts, electionsOfEtcdAlone: elections },
-    topology: report.topology,
+    topology: `${plan.topology.version}, ${report.topology}`,
     seconds: (performance.now() - started) / 1000,
     problems,
   };
@@ -69,14 +72,20 @@ function serve(settings: Settings): void {
 }
 
 async function main(): Promise<boolean> {
-  const flags = readFlags(process.argv.slice(2), ['seed', 'seeds', 'minutes', 'shrink', 'etcd', 'jobs'], ['faults']);
+  const flags = readFlags(
+    process.argv.slice(2),
+    ['seed', 'seeds', 'minutes', 'shrink', 'etcd', 'jobs'],
+    ['faults', 'kubernetes-version'],
+  );
   const first = flags.int('seed', 1);
-  const count = flags.int('seeds', 50);
+  const versions = versionsOf(flags);
+  const count = flags.int('seeds', 50) * versions.length;
   const settings: Settings = {
     minutes: flags.int('minutes', 10),
     shrink: flags.int('shrink', 60),
     etcd: flags.int('etcd', 4),
     faults: faultStyleOf(flags),
+    versions,
   };
   const jobs = Math.min(count, flags.int('jobs', availableParallelism()));
   for (const flag of ROOMY) setFlagsFromString(flag);

@@ -1,11 +1,11 @@
 // `npm run sim -- --seed N [--minutes M] [--seeds COUNT] [--faults any|leaders|clocks]`: runs seeds in this thread and prints one JSON line
 // for each. `--shrink RUNS`: repeats a failing seed with fewer inputs and prints the rest. `--keep 3,17`: uses only those inputs. `npm run
 // sim -- --etcd --seed N [--seconds S]`: runs etcd alone under constant faults. `npm run sim -- --recording FILE [--placement
-// in-thread|pool]`: replays a saved run and exits with code 1 if the result differs.
+// in-thread|pool]`: replays a saved run and exits with code 1 if the result differs. `--kubernetes-version` works as in fuzz.ts.
 import { createInThread } from '../sim/placement/in-thread.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import { programs } from '../cluster/programs.ts';
-import { faultStyleOf, replayCommand } from '../verification/fuzz/command-line.ts';
+import { faultStyleOf, replayCommand, versionsOf } from '../verification/fuzz/command-line.ts';
 import { etcdPlanOf, runEtcdPlan } from '../verification/fuzz/etcd-run.ts';
 import { judge, shrunk } from '../verification/fuzz/judge.ts';
 import { withInputs } from '../verification/fuzz/shrink.ts';
@@ -19,7 +19,7 @@ const THREADS = 2;
 const flags = readFlags(
   process.argv.slice(2),
   ['seed', 'seeds', 'minutes', 'shrink', 'seconds'],
-  ['recording', 'placement', 'etcd', 'keep', 'faults'],
+  ['recording', 'placement', 'etcd', 'keep', 'faults', 'kubernetes-version'],
 );
 if (!serveThread()) {
   const file = flags.get('recording') ?? '';
@@ -32,10 +32,11 @@ async function runSeeds(): Promise<boolean> {
   const minutes = flags.int('minutes', 10);
   const runs = flags.int('shrink', 0);
   const keep = flags.get('keep') ?? '';
+  const versions = versionsOf(flags);
   let failed = 0;
 
   for (let seed = first; seed < first + count; seed++) {
-    const whole = planOf(seed, minutes, faultStyleOf(flags));
+    const whole = planOf(seed, minutes, faultStyleOf(flags), versions[seed % versions.length]);
     const report = await runPlan(keep === '' ? whole : withInputs(whole, keep.split(',').map(Number)));
     const problems = judge(report, keep === '' ? minutes : undefined);
     for (const problem of problems) console.error(problem);

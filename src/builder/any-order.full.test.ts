@@ -8,7 +8,7 @@ import { PARTS } from './parts.ts';
 
 const SEEDS = Array.from({ length: Number(process.env['BUILDER_SEEDS'] ?? 2) }, (_, index) => index + 1);
 
-it.each(SEEDS)('reaches the last goal with the parts in random order %i', async (seed) => {
+it.each(SEEDS)('reaches the last goal with the parts in random order %i @sweep', async (seed) => {
   const random = createRandom(seed, 'order');
   const builder = new Builder(seed);
   await builder.run.prepare();

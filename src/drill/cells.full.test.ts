@@ -26,7 +26,7 @@ const proxied = pair('proxied', {
 });
 const STOPPED = 'Pods stopped while still receiving requests, because the';
 
-it('gives each workload of a rollout its own cause and line', async () => {
+it('gives each workload of a rollout its own cause and line @sweep', async () => {
   const quota = `apiVersion: v1
 kind: ResourceQuota
 metadata: { name: team }
@@ -94,7 +94,7 @@ it('blames a zone that has a single machine, and judges a worker without any Ser
   expect([drillStatus(result), drillStatus(result, true)]).toEqual(['passed', 'failed']);
 });
 
-it('judges more than twenty targets, and passes no Service that it could not reach', async () => {
+it('judges more than twenty targets, and passes no Service that it could not reach @sweep', async () => {
   const ports = Array.from({ length: 21 }, (_, i) => ({ name: `http-${i}`, port: 8000 + i, targetPort: 80 }));
   const result = await drill(
     'rush',

@@ -33,7 +33,7 @@ describe('a drill', { timeout: 240_000 }, () => {
     ['rollout', { ...single, ...abrupt, ...fixed }, { single: false, abrupt: false, fixed: null }],
     ['bad-rollout', { ...single, ...local }, { single: false, local: true }],
     ['machine', single, { single: false }],
-  ])('gives each Service its own verdict: %s', async (failure, files, expected) => {
+  ])('gives each Service its own verdict: %s @sweep', async (failure, files, expected) => {
     expect(await verdicts(failure, files)).toEqual({ shop: true, ...expected });
   });
 

@@ -163,7 +163,7 @@ describe('applications', () => {
   it.each(Object.entries(APPLICATIONS))('%s runs and answers', (_, application) => run(application), 300_000);
 
   it.for(Object.entries(FRONT_PAGES))(
-    'the published %s runs and answers',
+    'the published %s runs and answers @sweep',
     { timeout: 300_000 },
     async ([name, pages], context) => {
       const text = readFileSync(thirdParty(context, `manifests/apps/${name}.yaml`), 'utf8');

@@ -43,7 +43,7 @@ describe('the addons of a new cluster', () => {
   it.each<Partial<Topology>>([
     { controlPlanes: 1, workers: 2 },
     { controlPlanes: 3, workers: 1 },
-  ])('resolve names in %j without any one node', async (topology) => {
+  ])('resolve names in %j without any one node @sweep', async (topology) => {
     const cluster = await booted(topology);
     const nodes = readyNodes(cluster.view).sort();
     for (const node of nodes.slice(-2)) {

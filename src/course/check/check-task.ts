@@ -12,13 +12,17 @@ import { LessonRun } from './lesson-run.ts';
 const UNTOUCHED: Attempt = { line: 1, script: [], points: 0 };
 
 /** Each attempt gets the next seed, so even one round covers several variants. */
-export async function checkTask(text: string, { seeds = 1, listener }: Options = {}): Promise<Report> {
+export async function checkTask(
+  text: string,
+  { seeds = 1, listener, mainOnly = false }: Options = {},
+): Promise<Report> {
   const { task, mistakes: parseErrors } = parseTask(text);
   if (task === undefined) return { mistakes: parseErrors, measured: [] };
   const mistakes: Mistake[] = [];
   const measured: string[] = [];
+  const attempts = mainOnly ? task.solutions.slice(0, 1) : [...task.solutions, ...task.wrongAnswers];
   for (let round = 0; round < seeds && mistakes.length === 0; round++) {
-    for (const [index, attempt] of [...task.solutions, ...task.wrongAnswers].entries()) {
+    for (const [index, attempt] of attempts.entries()) {
       const seed = task.lesson.seed + round + index;
       const run = new LessonRun(task.lesson, seed);
       const fail = (line: number, message: string) => mistakes.push({ line, message: `seed ${seed}: ${message}` });

@@ -29,11 +29,13 @@ export const MAX_SEEDS = 20;
 export interface Options extends CheckOptions {
   /** Hears the commands with their output, the notices, and the texts with their values. */
   readonly listener?: (text: string) => void;
+  /** Leaves out cheats, alternative solutions and wrong answers, each of which needs another run. */
+  readonly mainOnly?: boolean;
 }
 
 export async function checkLesson(
   text: string,
-  { seeds = 1, listener }: Options = {},
+  { seeds = 1, listener, mainOnly = false }: Options = {},
   onProgress?: (doing: string) => void,
 ): Promise<Report> {
   const { lesson, mistakes: parseErrors } = parseLesson(text);
@@ -49,7 +51,7 @@ export async function checkLesson(
       READING_TIMES[i % READING_TIMES.length] ?? 0,
       listener,
     );
-    await check.play((doing) => onProgress?.(`Seed ${seed}: ${doing}`));
+    await check.play((doing) => onProgress?.(`Seed ${seed}: ${doing}`), mainOnly);
     measured.push(...check.measured.map((line) => `seed ${seed}: ${line}`));
     mistakes.push(
       ...check.mistakes.map((one) => (i === 0 ? one : { ...one, message: `seed ${seed}: ${one.message}` })),
@@ -95,7 +97,7 @@ class Check {
     this.#run = new LessonRun(lesson, seed, see, undefined, this.#guard);
   }
 
-  async play(onProgress: (doing: string) => void): Promise<void> {
+  async play(onProgress: (doing: string) => void, mainOnly: boolean): Promise<void> {
     try {
       onProgress('setup');
       await this.#run.prepare();
@@ -104,7 +106,7 @@ class Check {
       this.#checkInvariants(1);
       for (const [index, step] of this.#lesson.steps.entries()) {
         onProgress(`step ${index + 1} of ${this.#lesson.steps.length}`);
-        await this.#step(step, index);
+        await this.#step(step, index, mainOnly);
       }
       await this.#checkCharts();
     } catch (error) {
@@ -135,7 +137,7 @@ class Check {
     for (const [name, needed] of Object.entries(found)) judge.provide(name, needed);
   }
 
-  async #step(step: Step, index: number): Promise<void> {
+  async #step(step: Step, index: number, mainOnly: boolean): Promise<void> {
     const run = this.#run;
     const { goal, solution, otherwise } = step;
     this.#listener?.(`== step ${index + 1} ${step.title}`);
@@ -153,6 +155,7 @@ class Check {
     this.#checkExpects(step.expects, result.origin);
     this.#checkParts(step.reveal, mark.at);
     this.#checkInvariants(goal.line);
+    if (mainOnly) return;
     for (const cheat of step.cheats) await this.#cheat(cheat, goal, index, mark);
     if (otherwise !== undefined) await this.#otherwise(otherwise, goal, index, mark);
   }

@@ -4,7 +4,13 @@ import { checkTask } from '../check/check-task.ts';
 import { TASK_TEXTS } from './tasks.testing.ts';
 
 describe('exam tasks', () => {
-  it.each([...TASK_TEXTS.keys()])('%s passes its checks', async (name) => {
+  it.each([...TASK_TEXTS.keys()])('%s earns nothing untouched, and full marks with its main solution', async (name) => {
+    const { mistakes, measured } = await checkTask(must(TASK_TEXTS.get(name)), { mainOnly: true });
+    expect(mistakes).toEqual([]);
+    expect(measured).toHaveLength(1);
+  });
+
+  it.each([...TASK_TEXTS.keys()])('%s passes all its checks @sweep', async (name) => {
     const seeds = Number(process.env['LESSON_SEEDS'] ?? 1);
     const { mistakes, measured } = await checkTask(must(TASK_TEXTS.get(name)), { seeds });
     expect(mistakes).toEqual([]);

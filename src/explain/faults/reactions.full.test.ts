@@ -117,7 +117,7 @@ async function becomesNotReady(run: Watched, node: string): Promise<void> {
 }
 
 describe('the cluster reacts as predicted', () => {
-  it('to a lost leader, a lost balancer, a cut between members and a lost quorum', async () => {
+  it('to a lost leader, a lost balancer, a cut between members and a lost quorum @sweep', async () => {
     const run = await Watched.boot({ workers: 1 });
     const { view } = run.cluster;
     const manager = must(holderOf(view, 'kube-controller-manager'));
@@ -151,7 +151,7 @@ describe('the cluster reacts as predicted', () => {
     });
   });
 
-  it('to a removed member and a lost API server', async () => {
+  it('to a removed member and a lost API server @sweep', async () => {
     const run = await Watched.boot({ workers: 1 });
     await run.type('ssh cp-2 mv /etc/kubernetes/manifests/etcd.yaml /root/');
     await run.until(/^The API server on cp-2 has no working etcd member/);

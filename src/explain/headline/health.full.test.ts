@@ -114,7 +114,7 @@ async function after(lines: string[]) {
   return watched;
 }
 
-it.each(Object.entries(OUTAGES))('the status line keeps reporting %s', async (_, [lines, says, cure]) => {
+it.each(Object.entries(OUTAGES))('the status line keeps reporting %s @sweep', async (_, [lines, says, cure]) => {
   const watched = await after([...lines, 'sleep 60']);
   for (let second = 0; second < 60; second++) {
     const { headline, model, text } = watched;

@@ -3,7 +3,7 @@ import { hideCause } from './hidden-cause.ts';
 
 // `npm run causes` runs all kinds.
 it.each([9, 10, 26, 29])(
-  'seed %i: the headline and Why? name the action that a proof needs, and no other',
+  'seed %i: the headline and Why? name the action that a proof needs, and no other @sweep',
   async (seed) => {
     const { isNamed, blamed, headline, prove } = await hideCause(seed);
     expect({ isNamed, blamed }, headline).toEqual({ isNamed: true, blamed: [] });

@@ -25,7 +25,7 @@ const CASES: Record<FailureName, { weakness: Weakness; fixedFiles?: DrillFiles; 
 };
 
 it.each(FAILURE_NAMES)(
-  '%s fails a weak application and passes it once it is fixed',
+  '%s fails a weak application and passes it once it is fixed @sweep',
   { timeout: 240_000 },
   async (failure) => {
     const { weakness, fixedFiles, whyItPasses = '' } = CASES[failure];

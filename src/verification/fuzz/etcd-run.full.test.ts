@@ -23,7 +23,7 @@ it('etcd alone under constant faults stays safe and linearizable, misses no even
   expect(totals.unknown).toBeGreaterThan(SEEDS);
 }, 300_000);
 
-it('the same while members are defragmented and a learner comes and goes', async () => {
+it('the same while members are defragmented and a learner comes and goes @sweep', async () => {
   let changes = 0;
   for (let seed = 11; seed <= 12; seed++) {
     const report = await runEtcdPlan(etcdPlanOf(seed, SECONDS, true));
@@ -39,6 +39,6 @@ it.each([
   [201, 'a vote reaches the disk together with a later term'],
   [266, 'a vote reaches the disk together with a later term'],
   [369, 'a snapshot takes the place of a log that ended otherwise'],
-])('seed %i, in which %s', async (seed) => {
+])('seed %i, in which %s @sweep', async (seed) => {
   expect((await runEtcdPlan(etcdPlanOf(seed, SECONDS))).violations).toEqual([]);
 });

@@ -21,9 +21,14 @@ export const BOOT: Micros = 45 * SECOND;
 /** Times after the faults at which the operator repairs what healing cannot. */
 const TIDY: readonly Micros[] = [60 * SECOND, 120 * SECOND];
 
-export function planOf(seed: number, minutes: number, style: FaultStyle = 'any'): RandomPlan {
+export function planOf(
+  seed: number,
+  minutes: number,
+  style: FaultStyle = 'any',
+  version = defaultTopology.version,
+): RandomPlan {
   const random = createRandom(seed, 'plan');
-  const topology: Topology = { ...machines(random), ...cloud(createRandom(seed, 'cloud')) };
+  const topology: Topology = { ...machines(random), ...cloud(createRandom(seed, 'cloud')), version };
   const calm = minutes * MINUTE;
   const inputs = [
     ...workload(random, topology, BOOT, calm),

@@ -65,11 +65,11 @@ beforeAll(async () => {
 afterEach(() => void vi.unstubAllGlobals());
 afterAll(() => rmSync(outDir, { recursive: true }));
 
-it('the bundle violates nothing while every bug is switched off', async () => {
+it('the bundle violates nothing while every bug is switched off @sweep', async () => {
   expect((await bundle.runPlan(bundle.planOf(1, 1))).violations).toEqual([]);
 });
 
-describe('a run that fails', () => {
+describe('a run that fails @sweep', () => {
   it('is shrunk to a few inputs that still fail', { timeout: 300_000 }, async () => {
     const bug =
       plantedBugs.find(({ name }) => name === 'controllers act before they see what they wrote') ??
@@ -94,7 +94,7 @@ async function violationsOf(bug: PlantedBug, seed: number): Promise<readonly Pic
   return violations.map(({ property, text }) => ({ invariant: property, text }));
 }
 
-describe('a planted bug is caught by random runs:', () => {
+describe('a planted bug is caught by random runs: @sweep', () => {
   it.each(plantedBugs.map((bug) => [bug.name, bug] as const))('%s', { timeout: 300_000 }, async (_, bug) => {
     switchOn(bug);
     const caught = new Map<string, string>();

@@ -41,7 +41,7 @@ it.each([
   ['{workers: 2}', '{workers: 0}', /the solution fails the drill: drill.yaml:2: machines.workers/],
   ['survive crash', 'survive fire', /one or more of: drain/],
   ['The other copy answers.', '## Later\n\nWait.\n\n```until\nrun 1s\n```', /only the last "until"/],
-])('the checker refuses a lesson in which %j becomes %j', async (before, after, message) => {
+])('the checker refuses a lesson in which %j becomes %j @sweep', async (before, after, message) => {
   const { mistakes } = await checkLesson(text.replace(before, after));
   expect(mistakes.map((one) => one.message)).toEqual([expect.stringMatching(message)]);
 });

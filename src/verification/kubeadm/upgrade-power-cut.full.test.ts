@@ -1,14 +1,11 @@
-// UPGRADE_SEEDS=N tries N moments on three control plane machines and a worker instead of ten on one machine.
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../cluster/cluster.ts';
+import type { Topology } from '../../cluster/topology.ts';
 import { InvariantChecks } from '../../observe/invariants/index.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { createRandom } from '../../sim/random.ts';
 import { expectUpgraded, machinesOf, runAll, upgradeCommands } from './upgrade.testing.ts';
 
-const LARGE_SEEDS = process.env['UPGRADE_SEEDS'];
-const SEEDS = Number(LARGE_SEEDS ?? 10);
-const topology = LARGE_SEEDS === undefined ? { controlPlanes: 1, workers: 0 } : { controlPlanes: 3, workers: 1 };
 const [WRITER, OPERATOR] = [2, 3];
 const WRITE_LOOP =
   'i=0; until [ -e stop ]; do i=$((i+1)); kubectl create configmap write-$i --request-timeout=2s; sleep 1; done';
@@ -26,7 +23,7 @@ const commandsOf = (cluster: Cluster, machines = machinesOf(cluster)): readonly 
   machines.flatMap(upgradeCommands).filter((line) => !line.includes('upgrade plan'));
 
 /** Returns when kubeadm begins to pull images, which is its first change to the machine. */
-async function startUpgrade(seed: number) {
+async function startUpgrade(seed: number, topology: Partial<Topology>) {
   const checks = new InvariantChecks();
   const cluster = new Cluster({ seed, topology, onTrace: (events) => checks.see(events) });
   await cluster.boot();
@@ -46,47 +43,52 @@ const runUpgradeFor = (cluster: Cluster, limit: Micros): Promise<boolean> =>
     limit,
   );
 
-let duration: Micros;
-beforeAll(async () => {
-  const { cluster } = await startUpgrade(0);
-  const start = cluster.now;
-  expect(await runUpgradeFor(cluster, 10 * MINUTE), outputOf(cluster, OPERATOR)).toBe(true);
-  duration = cluster.now - start;
+describe.each([
+  { topology: { controlPlanes: 1, workers: 0 }, seeds: 10 },
+  { topology: { controlPlanes: 3, workers: 1 }, seeds: Number(process.env['UPGRADE_SEEDS'] ?? 4) },
+])('$topology @sweep', ({ topology, seeds }) => {
+  let duration: Micros;
+  beforeAll(async () => {
+    const { cluster } = await startUpgrade(0, topology);
+    const start = cluster.now;
+    expect(await runUpgradeFor(cluster, 10 * MINUTE), outputOf(cluster, OPERATOR)).toBe(true);
+    duration = cluster.now - start;
+  });
+
+  it.each(Array.from({ length: seeds }, (_, index) => index + 1))(
+    'a power cut loses no acknowledged write, and the upgrade can be finished (seed %i)',
+    async (seed) => {
+      const { cluster, checks } = await startUpgrade(seed, topology);
+      const machines = machinesOf(cluster);
+      // Each seed gets its own slice of the upgrade, so that together they cover all of it.
+      const slice = Math.floor(duration / seeds);
+      await runUpgradeFor(cluster, (seed - 1) * slice + createRandom(seed, 'power cut').below(slice));
+      const remaining = machines.filter((machine) => !isFinished(cluster, machine));
+      expect(remaining).not.toEqual([]);
+      // Odd seeds hit every machine, and even ones only the machine that is being upgraded.
+      const victims = seed % 2 === 1 ? machines : remaining.slice(0, 1);
+      for (const machine of victims) cluster.fault(`power-off ${machine}`);
+      send(cluster, { session: OPERATOR, kind: 'interrupt' });
+      await cluster.runFor(3 * SECOND);
+      expect(outputOf(cluster, WRITER)).toContain(' created');
+      for (const machine of victims) cluster.fault(`power-on ${machine}`);
+
+      await runAll(
+        cluster,
+        ...victims.map(
+          (machine) =>
+            `until ssh ${machine} kubectl --kubeconfig /etc/kubernetes/kubelet.conf get --raw /readyz; do sleep 1; done`,
+        ),
+        'until kubectl wait --for=condition=Ready nodes --all; do sleep 1; done',
+        ...commandsOf(cluster, remaining),
+        'touch stop',
+      );
+      await expectUpgraded(cluster);
+      const acknowledged = outputOf(cluster, WRITER).match(/configmap\/write-\d+(?= created)/g) ?? [];
+      const stored = (await runAll(cluster, 'kubectl get configmaps -o name')).split('\n');
+      expect(acknowledged.length).toBeGreaterThan(10);
+      expect(acknowledged.filter((name) => !stored.includes(name))).toEqual([]);
+      expect(checks.violations).toEqual([]);
+    },
+  );
 });
-
-it.each(Array.from({ length: SEEDS }, (_, index) => index + 1))(
-  'a power cut loses no acknowledged write, and the upgrade can be finished (seed %i)',
-  async (seed) => {
-    const { cluster, checks } = await startUpgrade(seed);
-    const machines = machinesOf(cluster);
-    // Each seed gets its own slice of the upgrade, so that together they cover all of it.
-    const slice = Math.floor(duration / SEEDS);
-    await runUpgradeFor(cluster, (seed - 1) * slice + createRandom(seed, 'power cut').below(slice));
-    const remaining = machines.filter((machine) => !isFinished(cluster, machine));
-    expect(remaining).not.toEqual([]);
-    // Odd seeds hit every machine, and even ones only the machine that is being upgraded.
-    const victims = seed % 2 === 1 ? machines : remaining.slice(0, 1);
-    for (const machine of victims) cluster.fault(`power-off ${machine}`);
-    send(cluster, { session: OPERATOR, kind: 'interrupt' });
-    await cluster.runFor(3 * SECOND);
-    expect(outputOf(cluster, WRITER)).toContain(' created');
-    for (const machine of victims) cluster.fault(`power-on ${machine}`);
-
-    await runAll(
-      cluster,
-      ...victims.map(
-        (machine) =>
-          `until ssh ${machine} kubectl --kubeconfig /etc/kubernetes/kubelet.conf get --raw /readyz; do sleep 1; done`,
-      ),
-      'until kubectl wait --for=condition=Ready nodes --all; do sleep 1; done',
-      ...commandsOf(cluster, remaining),
-      'touch stop',
-    );
-    await expectUpgraded(cluster);
-    const acknowledged = outputOf(cluster, WRITER).match(/configmap\/write-\d+(?= created)/g) ?? [];
-    const stored = (await runAll(cluster, 'kubectl get configmaps -o name')).split('\n');
-    expect(acknowledged.length).toBeGreaterThan(10);
-    expect(acknowledged.filter((name) => !stored.includes(name))).toEqual([]);
-    expect(checks.violations).toEqual([]);
-  },
-);

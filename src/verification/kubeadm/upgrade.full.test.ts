@@ -123,18 +123,12 @@ it('reports version skew with the real errors', async () => {
   expect(await machines.replay('12-mistakes-upgrade.txt', MISTAKES, versions)).toBe('');
 });
 
-const TOPOLOGIES: readonly Partial<Topology>[] = [
-  { controlPlanes: 1, workers: 1, cloud: true, etcd: 'external', wiring: 'shared' },
-  ...(process.env['UPGRADE_SEEDS'] === undefined
-    ? []
-    : ([{ cloud: true }, { etcd: 'external' }, { wiring: 'shared' }] as const).map((variant) => ({
-        controlPlanes: 3,
-        workers: 1,
-        ...variant,
-      }))),
-];
+const VARIANTS: readonly Partial<Topology>[] = [{ cloud: true }, { etcd: 'external' }, { wiring: 'shared' }];
 
-it.each(TOPOLOGIES)("the manual's commands upgrade a ready-made cluster with %j", async (topology) => {
+it.each<readonly [Partial<Topology>, string]>([
+  [{ controlPlanes: 1, workers: 1, cloud: true, etcd: 'external', wiring: 'shared' }, ''],
+  ...VARIANTS.map((variant) => [{ controlPlanes: 3, workers: 1, ...variant }, '@sweep'] as const),
+])("the manual's commands upgrade a ready-made cluster with %j %s", async (topology) => {
   const checks = new InvariantChecks();
   const cluster = new Cluster({ topology, onTrace: (events) => checks.see(events) });
   await cluster.boot();

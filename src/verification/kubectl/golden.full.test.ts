@@ -109,7 +109,7 @@ class Replay {
 }
 
 /** All sessions share one cluster, as in the recording. */
-describe.skipIf(realKubectl === undefined)('real kubectl', () => {
+describe.skipIf(realKubectl === undefined)('real kubectl @sweep', () => {
   let replay: Replay;
   let kinds: ServedKinds;
 
