@@ -78,26 +78,23 @@ it('fails with two etcd members, recovers, and is solved with three', async () =
   expect(await grade()).toBe('solved alone');
 });
 
-it.each(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2'])(
-  'publishes a new application without %s @sweep',
-  async (machine) => {
-    if (!judge.holds(`machines-off has ${machine}`, 0)) cluster.fault(`power-off ${machine}`);
-    await builder.until(`not-ready ${machine}`);
-    const name = `without-${machine}`;
-    await builder.type(
-      `kubectl create deployment ${name} --image nginx:1.27`,
-      `kubectl expose deployment ${name} --port 80 --type LoadBalancer`,
-    );
-    const address = `service/${name} .status.loadBalancer.ingress[0].ip`;
-    await builder.until(address);
-    const url = `http://${String(judge.ask(address, 0))}`;
-    await builder.type(`visit ${url} every 1s`);
-    await builder.until(`served-visits ${url} >= 3`);
-    await builder.type(`visit stop ${url}`, `kubectl delete deployment,service ${name} --wait=false`);
-    cluster.fault(`power-on ${machine}`);
-    await builder.until('ready-nodes 5 and count api-servers = 3');
-  },
-);
+it.each(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2'])('publishes a new application without %s', async (machine) => {
+  if (!judge.holds(`machines-off has ${machine}`, 0)) cluster.fault(`power-off ${machine}`);
+  await builder.until(`not-ready ${machine}`);
+  const name = `without-${machine}`;
+  await builder.type(
+    `kubectl create deployment ${name} --image nginx:1.27`,
+    `kubectl expose deployment ${name} --port 80 --type LoadBalancer`,
+  );
+  const address = `service/${name} .status.loadBalancer.ingress[0].ip`;
+  await builder.until(address);
+  const url = `http://${String(judge.ask(address, 0))}`;
+  await builder.type(`visit ${url} every 1s`);
+  await builder.until(`served-visits ${url} >= 3`);
+  await builder.type(`visit stop ${url}`, `kubectl delete deployment,service ${name} --wait=false`);
+  cluster.fault(`power-on ${machine}`);
+  await builder.until('ready-nodes 5 and count api-servers = 3');
+});
 
 it('turns a goal red when its part is removed, until the tray puts it back', async () => {
   await builder.untilGoals(9);
@@ -112,7 +109,7 @@ it('turns a goal red when its part is removed, until the tray puts it back', asy
   await builder.untilGoals(9);
 });
 
-it.each(FAULT_SEEDS)('keeps the invariants under random faults %i, and recovers @sweep', async (seed) => {
+it.each(FAULT_SEEDS)('keeps the invariants under random faults %i, and recovers', async (seed) => {
   const end = cluster.now + 3 * MINUTE;
   const inputs = faults(createRandom(seed, 'faults'), cluster.topology, cluster.now, end, 'any');
   for (const input of inputs.toSorted((a, b) => a.at - b.at)) {
