@@ -126,7 +126,7 @@ test.describe.serial('slides', () => {
     ['lanes', /elections/],
     ['charts&charts=deployment/web+pods', /Metrics: web.*\d Ready, \d desired/s],
   ] as const)
-    test(`a frame shows the view ${words} @sweep`, async ({ page }) => {
+    test(`a frame shows the view ${words}`, async ({ page }) => {
       const frame = await start(page, iframe.replace('view=map', `view=${words}`));
       await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
       await expect(frame.locator('[data-view]')).toContainText(text);

@@ -48,7 +48,12 @@ const LOOK_INTERVAL_MS = 200;
 export type BootListener = (readyNodes: number, nodes: number) => void;
 
 /** Runs at full speed until every node is Ready. The run then continues at that speed. */
-export async function bootUntilReady(session: Session, topology: Topology, notes: NoteTap, onProgress?: BootListener): Promise<void> {
+export async function bootUntilReady(
+  session: Session,
+  topology: Topology,
+  notes: NoteTap,
+  onProgress?: BootListener,
+): Promise<void> {
   const view = new GodView();
   let look: NodeJS.Timeout | undefined;
   try {

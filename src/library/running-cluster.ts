@@ -220,7 +220,13 @@ export class RunningCluster implements Cluster {
   #recordingText(): string {
     const { kernel, now } = this.#simulation;
     const results = { until: now, hash: kernel.hash(), choices: kernel.choices.all(), story: this.#observer.story() };
-    const recording: Recording = { format: 'kubarium/2', build: BUILD, ...this.#start, inputs: kernel.inputs, ...results };
+    const recording: Recording = {
+      format: 'kubarium/2',
+      build: BUILD,
+      ...this.#start,
+      inputs: kernel.inputs,
+      ...results,
+    };
     return JSON.stringify(recording);
   }
 

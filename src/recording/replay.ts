@@ -26,7 +26,11 @@ export interface ReplayReport {
 }
 
 /** Replays a recording up to its end. Throws if the run fails, or if `check` throws on the way. */
-export async function replayRecording(recording: Recording, placement: Placement, check?: () => void): Promise<ReplayReport> {
+export async function replayRecording(
+  recording: Recording,
+  placement: Placement,
+  check?: () => void,
+): Promise<ReplayReport> {
   const { seed, topology, epoch, inputs, until } = recording;
   const choices = await choicesFor(recording);
   const machines = provision(parseTopology(topology), seed, epoch);

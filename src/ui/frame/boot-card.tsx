@@ -29,8 +29,16 @@ function Progress(): ReactNode {
     <section className={`${css.card} ${css.replay}`} aria-label="Starting the cluster">
       <div className={css.buttons}>
         <span>{isPoweredOn ? `Starting: ${ready} of ${states.length} nodes are Ready` : 'Preparing the machines'}</span>
-        <progress aria-label="Boot progress" value={joined === 0 ? undefined : joined + ready} max={2 * states.length} />
-        <button type="button" className={app.button} onClick={() => openSmallerCluster(page, run, defaultTopology.workers)}>
+        <progress
+          aria-label="Boot progress"
+          value={joined === 0 ? undefined : joined + ready}
+          max={2 * states.length}
+        />
+        <button
+          type="button"
+          className={app.button}
+          onClick={() => openSmallerCluster(page, run, defaultTopology.workers)}
+        >
           {`Cancel and use ${defaultTopology.workers} workers`}
         </button>
       </div>

@@ -10,5 +10,8 @@ export function openSmallerCluster(page: Page, { options, work }: Run, workers: 
   next.set('workers', String(workers));
   history.replaceState(null, '', `#${next.toString()}`);
   const topology = { ...options.topology, workers, wiring: 'local' };
-  void page.open(optionsOf(options.seed, topology, page.hasGateway), files.size + drafts.size > 0 ? { files, drafts } : undefined);
+  void page.open(
+    optionsOf(options.seed, topology, page.hasGateway),
+    files.size + drafts.size > 0 ? { files, drafts } : undefined,
+  );
 }

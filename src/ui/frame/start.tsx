@@ -68,7 +68,10 @@ export function Root({ page, children }: { readonly page: Page; readonly childre
   const content = run && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>;
   return (
     <PageContext value={shown}>
-      <RunContext value={run}>{screen ? <screen.View terminal={TERMINAL}>{content}</screen.View> : content}{run && <MemoryNotice isOwnRun={shown === page} />}</RunContext>
+      <RunContext value={run}>
+        {screen ? <screen.View terminal={TERMINAL}>{content}</screen.View> : content}
+        {run && <MemoryNotice isOwnRun={shown === page} />}
+      </RunContext>
     </PageContext>
   );
 }
@@ -77,7 +80,13 @@ const MemoryDialog = late(async () => (await import('./memory-dialog.tsx')).Memo
 
 function MemoryNotice({ isOwnRun }: { readonly isOwnRun: boolean }): ReactNode {
   const warning = useRunState((state) => state.memoryWarning);
-  return warning && <Boundary part="The memory warning" frame={inCard}><MemoryDialog warning={warning} isOwnRun={isOwnRun} /></Boundary>;
+  return (
+    warning && (
+      <Boundary part="The memory warning" frame={inCard}>
+        <MemoryDialog warning={warning} isOwnRun={isOwnRun} />
+      </Boundary>
+    )
+  );
 }
 
 /** A link that the user pastes into the address bar of this tab changes only the hash. */
