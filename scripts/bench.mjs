@@ -134,7 +134,10 @@ function report(name, figures, earlier) {
 
 function medianOf(figures, key) {
   const values = figures.map((figure) => figure[key]).filter(Number.isFinite);
-  return values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
+  if (values.length === 0) return undefined;
+  values.sort((a, b) => a - b);
+  const middle = (values.length - 1) / 2;
+  return (values[Math.floor(middle)] + values[Math.ceil(middle)]) / 2;
 }
 
 function round(value) {
