@@ -28,7 +28,7 @@ test.describe.serial('a cluster built by hand', () => {
   let end = { now: 0, hash: '' };
   const status = () => window.kubarium?.session()?.status();
 
-  test('reaches every goal by mouse and keyboard, through an Undo and a reload', async ({ page }) => {
+  test('reaches every goal by mouse and keyboard, through an Undo and a reload @ci @sweep', async ({ page }) => {
     const { lesson, part, target, button, drag, installed, nextGoal, met } = builderOn(page);
     await page.goto('./#build=&placement=in-thread');
     await lesson.ready();
@@ -101,7 +101,7 @@ test.describe.serial('a cluster built by hand', () => {
     await expect.poll(() => statusOf(page)).toMatchObject({ ...end, running: false, speed: 1 });
   });
 
-  test('has the same hash in Firefox', async () => {
+  test('has the same hash in Firefox @sweep', async () => {
     const path = process.env['FIREFOX'] ?? '';
     test.skip(path === '', SKIP_REASONS.firefox);
     const firefox = await openInFirefox(path, new URL(link));
@@ -112,7 +112,7 @@ test.describe.serial('a cluster built by hand', () => {
     }
   });
 
-  test('has the same hash in WebKit', async () => {
+  test('has the same hash in WebKit @sweep', async () => {
     const path = process.env['WEBKIT_DRIVER'] ?? '';
     test.skip(path === '', SKIP_REASONS.webkit);
     const webkit = await openWebKit(path);
@@ -125,7 +125,7 @@ test.describe.serial('a cluster built by hand', () => {
   });
 });
 
-test('the map follows kubeadm on bare machines, and the inspector removes a component and puts it back', async ({
+test('the map follows kubeadm on bare machines, and the inspector removes a component and puts it back @sweep', async ({
   page,
 }) => {
   const cluster = await openPaused(page, '#bare=true&controlPlanes=1&workers=1&placement=in-thread');

@@ -34,7 +34,9 @@ async function downloaded(page: Page, control: Locator): Promise<string> {
   return readFileSync(await download.path(), 'utf8');
 }
 
-test("links open their run on a class's server, and students get their work when it ends", async ({ browser }) => {
+test("links open their run on a class's server, and students get their work when it ends @sweep", async ({
+  browser,
+}) => {
   const flags = `--port 0 --class --class-address 127.0.0.1 --class-port 0 --class-name ${NAME}`.split(' ');
   server = spawn(process.execPath, ['scripts/start.mjs', ...flags, '--kubeconfig', join(folder, 'kubeconfig')]);
   const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter its traffic)/);

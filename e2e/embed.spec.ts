@@ -58,7 +58,7 @@ function coloursIn(page: Page, png: Buffer): Promise<number> {
 test.describe.serial('slides', () => {
   let iframe = '';
 
-  test('Share gives an iframe without the keys of the run, and pictures of both views', async ({ page }) => {
+  test('Share gives an iframe without the keys of the run, and pictures of both views @ci @sweep', async ({ page }) => {
     const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
     await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
     await passTime(page, 8);
@@ -126,7 +126,7 @@ test.describe.serial('slides', () => {
     ['lanes', /elections/],
     ['charts&charts=deployment/web+pods', /Metrics: web.*\d Ready, \d desired/s],
   ] as const)
-    test(`a frame shows the view ${words}`, async ({ page }) => {
+    test(`a frame shows the view ${words} @sweep`, async ({ page }) => {
       const frame = await start(page, iframe.replace('view=map', `view=${words}`));
       await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
       await expect(frame.locator('[data-view]')).toContainText(text);

@@ -118,7 +118,7 @@ test('readiness: a busy pod and a wrong selector leave the Service @sweep', asyn
   await expect(card('service')).toContainText('3 endpoints');
 });
 
-test('power off: visitors fail until the cluster notices, and the pods move five minutes later', async () => {
+test('power off: visitors fail until the cluster notices, and the pods move five minutes later @sweep', async () => {
   const { pods, card, story, terminal, skipTo, picture } = await open('power-off');
   const target = (id: string) => page.locator(`[data-target="${id}"]`);
   await dropFault({ page, terminal, target }, 'power-off', target('machine:worker-2'), { x: 0.5, y: 0.1 });

@@ -184,7 +184,7 @@ test('Work has the editor beside the terminal, which never both clips and wraps 
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '390x844'];
 
 for (const theme of ['light', 'dark'])
-  test(`nothing is cut, nothing scrolls at any size, and the page passes the accessibility rules, ${theme}${theme === 'dark' ? '' : ''}`, async () => {
+  test(`nothing is cut, nothing scrolls at any size, and the page passes the accessibility rules, ${theme}`, async () => {
     if (theme === 'dark') await choose(page, 'Use the dark theme');
     // Each theme tries another layout.
     await page.getByRole('tab', { name: theme === 'dark' ? 'Work' : 'Explore' }).click();

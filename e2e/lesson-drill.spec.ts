@@ -5,7 +5,9 @@ import { LessonPage } from './lesson-page.ts';
 
 const text = readFileSync(new URL('../src/course/fixtures/drill-goal.md', import.meta.url), 'utf8');
 
-test('a learner fails a drill, mends the application, and keeps the verdict after a reload', async ({ page }) => {
+test('a learner fails a drill, mends the application, and keeps the verdict after a reload @sweep', async ({
+  page,
+}) => {
   const lesson = new LessonPage(page);
   const drill = async (title: RegExp, watches = false) => {
     await lesson.press('Run the drill');

@@ -27,7 +27,7 @@ async function finishStep(lesson: LessonPage, name: string): Promise<void> {
 
 const apply = (page: Page): Promise<void> => page.getByRole('button', { name: 'Apply', exact: true }).click();
 
-test('a learner mends an operator, and its other replica takes over', async ({ page }) => {
+test('a learner mends an operator, and its other replica takes over @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('operator');
   await picture(page, 'operator-0');

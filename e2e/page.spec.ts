@@ -187,7 +187,7 @@ test('a dragged fault cuts the power, Heal restores it, and the timeline shows t
   await expect(cluster.target('component:worker-2/kubelet')).toHaveAttribute('data-state', 'running');
 });
 
-test('pulling a machine away cuts it off, and Escape cancels', async ({ page }) => {
+test('pulling a machine away cuts it off, and Escape cancels @sweep', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   const box = await boxOf(cluster.target('machine:worker-2'));
   const lift = async (): Promise<void> => {

@@ -182,7 +182,7 @@ test('one page has the gateway at a time: another page can take it, and gives it
   });
 });
 
-test('a new run gets the gateway, and a run without a gateway says so', async ({ page }) => {
+test('a new run gets the gateway, and a run without a gateway says so @sweep', async ({ page }) => {
   await openCluster(page, SMALL);
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
@@ -207,7 +207,7 @@ test('a new run gets the gateway, and a run without a gateway says so', async ({
   await expect(page.locator('[data-gateway="without"]')).toBeVisible();
 });
 
-test('a real kubectl reaches the shown branch', async ({ page }) => {
+test('a real kubectl reaches the shown branch @sweep', async ({ page }) => {
   await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');

@@ -65,7 +65,7 @@ test('a phone uses one thread until its user asks for workers @sweep', async ({ 
   await context.close();
 });
 
-test('if a worker cannot be loaded, the page says so and goes on in one thread', async ({ page }) => {
+test('if a worker cannot be loaded, the page says so and goes on in one thread @sweep', async ({ page }) => {
   // Playwright's routes do not see a worker that a worker starts.
   const served = await serveDist('/');
   served.pause(true, /kube-scheduler-/);

@@ -31,11 +31,11 @@ async function runCommand(webkit: WebKit, line: string, output: RegExp): Promise
   await expect.poll(textOf(webkit, '.xterm-rows')).toMatch(output);
 }
 
-for (const [placement, options] of [
-  ['workers', ''],
-  ['in-thread', '&placement=in-thread'],
+for (const [placement, options, tag] of [
+  ['workers', '', '@ci'],
+  ['in-thread', '&placement=in-thread', '@sweep'],
 ])
-  test(`WebKit boots, takes a command and a fault, and Chromium replays its run to the same hash: ${placement}`, async ({
+  test(`WebKit boots, takes a command and a fault, and Chromium replays its run to the same hash: ${placement} ${tag}`, async ({
     webkit,
     page,
     baseURL,

@@ -37,6 +37,10 @@ it.each([
   expect(title).toMatch(titlePattern(kind, TIERS));
 });
 
+it('a browser test that others continue can run in two tiers', () => {
+  expect(TIERS.filter((tier) => titlePattern('browser', [tier]).test('works @ci @sweep'))).toEqual(['ci', 'sweep']);
+});
+
 /** These name programs, folders and a time zone, ask for more output, or add seeds to a test that runs anyway. */
 const HARMLESS =
   `ALLOWED_SKIPS BUILDER_SEEDS DIST FIREFOX GOLDEN_REPORT HELM KUBARIUM_TEST_DATA KUBECTL LESSON_SEEDS PACKAGE_NODE PATH

@@ -20,7 +20,7 @@ export function tiersOfFile(path: string): readonly Tier[] {
 export function titlePattern(kind: 'unit' | 'browser', tiers: readonly Tier[]): RegExp {
   const patterns = {
     unit: { quick: '^', ci: '^(?![^]*@sweep)', sweep: '@sweep' },
-    browser: { quick: '@quick', ci: '^(?![^]*@(?:quick|sweep))', sweep: '@sweep' },
+    browser: { quick: '@quick', ci: '@ci|^(?![^]*@(?:quick|sweep))', sweep: '@sweep' },
   };
   return new RegExp(tiers.map((tier) => patterns[kind][tier]).join('|'));
 }

@@ -65,7 +65,7 @@ const live = read('verbs.txt')
   .split('\n')
   .filter((line) => line !== '' && !line.startsWith('#'));
 
-describe.skipIf(realKubectl === undefined)("the laptop gives the real kubectl's answers", () => {
+describe.skipIf(realKubectl === undefined)("the laptop gives the real kubectl's answers @sweep", () => {
   beforeEach((context) => skipOnWindows(context, 'bash'));
 
   it.each(live)('%s', async (line) => {
