@@ -102,7 +102,7 @@ test('Undo goes back before the last action, and again; the run before is kept @
   expect([await ids(), (await recordingOf(page)).inputs]).toEqual(['A', inputs]);
 });
 
-test('"Without it?" runs the same inputs without a fault and its heal, and compares', async () => {
+test('"Without it?" runs the same inputs without a fault and its heal, and compares @ci @sweep', async () => {
   await page.getByRole('button', { name: /^Heal/ }).first().click();
   await passTime(page, 15);
   const { until, inputs } = await recordingOf(page);
@@ -145,7 +145,7 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await button('Back to now').click();
 });
 
-test('a dropped fault in the past starts a branch at that moment, and the present stays', async () => {
+test('a dropped fault in the past starts a branch at that moment, and the present stays @ci @sweep', async () => {
   const present = await recordingOf(page);
   const moment = await goBack();
   await dropFault(cluster, 'power-off', cluster.target('machine:worker-1'));
@@ -166,7 +166,7 @@ test('a dropped fault in the past starts a branch at that moment, and the presen
   await expect(page.getByText('differs from its original')).toHaveCount(0);
 });
 
-test('a typed line and a saved file in the past start branches; Esc gives one up', async () => {
+test('a typed line and a saved file in the past start branches; Esc gives one up @sweep', async () => {
   await resumeRun(page);
   await goBack();
   await run(cluster, 'fault pause worker-1');
@@ -192,7 +192,7 @@ test('a typed line and a saved file in the past start branches; Esc gives one up
   await page.getByRole('tab', { name: 'Terminal 1' }).click();
 });
 
-test('a key and a button of the Apps view act in the past, and a branch can be checked whole', async () => {
+test('a key and a button of the Apps view act in the past, and a branch can be checked whole @sweep', async () => {
   await goBack();
   await cluster.target('machine:worker-1').focus();
   await page.keyboard.press('o');
@@ -218,7 +218,7 @@ test('a key and a button of the Apps view act in the past, and a branch can be c
   await inList('F', 'Delete', 'Delete F');
 });
 
-test('the dashboard starts the sixth branch, and a seventh is refused', async () => {
+test('the dashboard starts the sixth branch, and a seventh is refused @sweep', async () => {
   await page.getByRole('slider', { name: 'playhead' }).press('Home');
   await page.getByRole('tab', { name: 'Dashboard' }).click();
   await button('Use it in a new branch from this moment').click();
@@ -233,7 +233,7 @@ test('the dashboard starts the sixth branch, and a seventh is refused', async ()
   expect(await ids()).toBe('ABCDEF');
 });
 
-test('an autosave and a file keep all branches', async () => {
+test('an autosave and a file keep all branches @sweep', async () => {
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('calm</b> day')]);
   await page.reload();
   await button('Continue').click();

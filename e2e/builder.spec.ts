@@ -93,7 +93,7 @@ test.describe.serial('a cluster built by hand', () => {
     expect(lesson.problems).toEqual([]);
   });
 
-  test('opens from its link with the tray and the goals, and with the same hash', async ({ page }) => {
+  test('opens from its link with the tray and the goals, and with the same hash @sweep', async ({ page }) => {
     const { part, met } = builderOn(page);
     await page.goto(link);
     await expect(met).toHaveCount(10);

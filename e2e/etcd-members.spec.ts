@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { openPaused, run } from './cluster-page.ts';
 import { passTime, passTimeUntil } from './session.ts';
 
-test('the page replaces an etcd member that lost its data, and the new one votes', async ({ page }) => {
+test('the page replaces an etcd member that lost its data, and the new one votes @sweep', async ({ page }) => {
   const cluster = await openPaused(page, '#workers=1&placement=in-thread');
   const member = page.getByRole('columnheader', { name: 'cp-3' });
   const role = (expected: string): Promise<void> =>

@@ -188,7 +188,7 @@ test('each panel fails alone and comes back, and the last boundary offers the ru
   await expect(page.locator('.xterm-rows:visible')).toContainText('kept2');
 });
 
-test('a missing file fails one panel, which loads when the file is back', async ({ page }) => {
+test('a missing file fails one panel, which loads when the file is back @sweep', async ({ page }) => {
   let missing = /\/(inspector|help-dialog)-[^/]+\.js$/;
   await page.route('**/assets/*', (route) => (missing.test(route.request().url()) ? route.abort() : route.fallback()));
   const cluster = await openCluster(page, BARE);

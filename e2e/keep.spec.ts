@@ -121,7 +121,7 @@ test('the terminal takes pasted text and endless output, and files come and go',
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"isClosed":true')]);
 });
 
-test('a pasted link opens, its replay can pause and end, and a hub that hangs is replaced', async ({ page }) => {
+test('a pasted link opens, its replay can pause and end, and a hub that hangs is replaced @sweep', async ({ page }) => {
   const cluster = await openCluster(page, BARE);
   const endless = recording(9e15, [line(1_000_000, 'echo early'), line(8e15, 'echo late')]);
   await page.evaluate((hash) => (location.hash = hash), `run=${deflateRawSync(endless).toString('base64url')}`);

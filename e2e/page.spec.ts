@@ -209,7 +209,7 @@ test('pulling a machine away cuts it off, and Escape cancels @sweep', async ({ p
   await expect(page.locator('[data-cut]').first()).toBeAttached();
 });
 
-test('commands typed during a pause run afterwards', async ({ page }) => {
+test('commands typed during a pause run afterwards @sweep', async ({ page }) => {
   const cluster = await openCluster(page, SMALL);
   await run(cluster, 'kubectl get nodes');
   await expect(cluster.terminal).toContainText('worker-2');

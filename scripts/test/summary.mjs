@@ -15,9 +15,8 @@ export default class Summary {
     const pattern = titlePattern('unit', selectedTiers());
     const testsOf = (module, state) =>
       [...module.children.allTests(state)].filter(({ fullName }) => pattern.test(fullName));
-    saveDurations(
-      modules.filter((module) => testsOf(module).length > 0).map((module) => [module.moduleId, secondsOf(module)]),
-    );
+    // A file whose tests have all moved to another tier must lose its earlier figure.
+    saveDurations(modules.map((module) => [module.moduleId, testsOf(module).length > 0 ? secondsOf(module) : 0]));
     console.log('Slowest files:');
     for (const module of modules.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, MAX_SLOW_FILES))
       console.log(`${secondsOf(module).toFixed(1).padStart(7)} s  ${sourceOf(module)}`);

@@ -30,7 +30,7 @@ async function grade(): Promise<string> {
 
 beforeAll(() => builder.run.prepare());
 
-it('shows that the API server crashes without etcd, and grades the first goals', async () => {
+it('shows that the API server crashes without etcd, and grades the first goals @sweep', async () => {
   expect(builder.nextGoal?.hint).toContain('**API server**');
   await builder.add('kube-apiserver');
   await builder.until('ended kube-apiserver');
@@ -51,14 +51,14 @@ it.each([
   ['kube-proxy', 6, 'logs `http://10.96.0.80 curl: ('],
   ['dns', 7, 'logs `http://shop curl: ('],
   ['cloud-controller-manager', 8, 'shows no external IP'],
-] as const)('without %s, meets %i goals and shows the symptom', async (part, count, symptom) => {
+] as const)('without %s, meets %i goals and shows the symptom @sweep', async (part, count, symptom) => {
   await untilSymptom(symptom);
   expect(goalsMet()).toBe(count);
   expect(builder.nextGoal?.mark).toBe('next');
   await builder.add(part);
 });
 
-it('fails with two etcd members, recovers, and is solved with three', async () => {
+it('fails with two etcd members, recovers, and is solved with three @sweep', async () => {
   await untilSymptom(VISIT);
   await builder.type(VISIT);
   await builder.add('kubelet', 'control-plane');
@@ -78,25 +78,28 @@ it('fails with two etcd members, recovers, and is solved with three', async () =
   expect(await grade()).toBe('solved alone');
 });
 
-it.each(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2'])('publishes a new application without %s', async (machine) => {
-  if (!judge.holds(`machines-off has ${machine}`, 0)) cluster.fault(`power-off ${machine}`);
-  await builder.until(`not-ready ${machine}`);
-  const name = `without-${machine}`;
-  await builder.type(
-    `kubectl create deployment ${name} --image nginx:1.27`,
-    `kubectl expose deployment ${name} --port 80 --type LoadBalancer`,
-  );
-  const address = `service/${name} .status.loadBalancer.ingress[0].ip`;
-  await builder.until(address);
-  const url = `http://${String(judge.ask(address, 0))}`;
-  await builder.type(`visit ${url} every 1s`);
-  await builder.until(`served-visits ${url} >= 3`);
-  await builder.type(`visit stop ${url}`, `kubectl delete deployment,service ${name} --wait=false`);
-  cluster.fault(`power-on ${machine}`);
-  await builder.until('ready-nodes 5 and count api-servers = 3');
-});
+it.each(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2'])(
+  'publishes a new application without %s @sweep',
+  async (machine) => {
+    if (!judge.holds(`machines-off has ${machine}`, 0)) cluster.fault(`power-off ${machine}`);
+    await builder.until(`not-ready ${machine}`);
+    const name = `without-${machine}`;
+    await builder.type(
+      `kubectl create deployment ${name} --image nginx:1.27`,
+      `kubectl expose deployment ${name} --port 80 --type LoadBalancer`,
+    );
+    const address = `service/${name} .status.loadBalancer.ingress[0].ip`;
+    await builder.until(address);
+    const url = `http://${String(judge.ask(address, 0))}`;
+    await builder.type(`visit ${url} every 1s`);
+    await builder.until(`served-visits ${url} >= 3`);
+    await builder.type(`visit stop ${url}`, `kubectl delete deployment,service ${name} --wait=false`);
+    cluster.fault(`power-on ${machine}`);
+    await builder.until('ready-nodes 5 and count api-servers = 3');
+  },
+);
 
-it('turns a goal red when its part is removed, until the tray puts it back', async () => {
+it('turns a goal red when its part is removed, until the tray puts it back @sweep', async () => {
   await builder.untilGoals(9);
   for (const part of ['dns', 'kube-scheduler', 'cloud-controller-manager'] as const)
     await builder.type(...removeCommands(builder.world, part));
@@ -109,7 +112,7 @@ it('turns a goal red when its part is removed, until the tray puts it back', asy
   await builder.untilGoals(9);
 });
 
-it.each(FAULT_SEEDS)('keeps the invariants under random faults %i, and recovers', async (seed) => {
+it.each(FAULT_SEEDS)('keeps the invariants under random faults %i, and recovers @sweep', async (seed) => {
   const end = cluster.now + 3 * MINUTE;
   const inputs = faults(createRandom(seed, 'faults'), cluster.topology, cluster.now, end, 'any');
   for (const input of inputs.toSorted((a, b) => a.at - b.at)) {

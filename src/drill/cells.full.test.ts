@@ -65,11 +65,11 @@ spec:
   expect(warnings.filter(({ id }) => id === 'worker-downtime')).toMatchObject([{ object: 'Deployment mailer' }]);
 });
 
-it('breaks the application behind a proxy', async () => {
+it('breaks the application behind a proxy @sweep', async () => {
   expect((await drill('bad-rollout', proxied)).cells.proxied).toContain("while container app wasn't listening");
 });
 
-it('blames a drain only on the workload that blocks it or drops requests', async () => {
+it('blames a drain only on the workload that blocks it or drops requests @sweep', async () => {
   const { cells } = await drill(
     'drain',
     worker('blocker', { budget: { minAvailable: 1 } }),
@@ -87,7 +87,7 @@ it('blames a drain only on the workload that blocks it or drops requests', async
   });
 });
 
-it('blames a zone that has a single machine, and judges a worker without any Service', async () => {
+it('blames a zone that has a single machine, and judges a worker without any Service @sweep', async () => {
   const machines = { 'drill.yaml': 'format: kubarium-drill/1\nmachines: { workers: 2 }' };
   expect((await drill('zone', shopFiles({ spec: { replicas: 1 } }), machines)).cells.shop).toContain('in this zone');
   const result = await drill('crash', worker('mailer'), machines);

@@ -9,7 +9,7 @@ const podKeys = ({ cluster }: Outage): string[] =>
   podsOf(cluster.view, 'default').map(({ metadata }) => `/registry/pods/default/${metadata.name}`);
 
 // outages.test.ts has one more outage.
-describe('the proof of an outage among harmless actions', () => {
+describe('the proof of an outage among harmless actions @sweep', () => {
   it('finds two faults that are needed together', async () => {
     const outage = new Outage({ etcd: 'external', etcdMembers: 3, workers: 1 });
     await outage.play('!latency laptop balancer 20ms', 'fault power-off etcd-1', 4, '!pause etcd-2', 10);
@@ -22,7 +22,7 @@ describe('the proof of an outage among harmless actions', () => {
     });
   });
 
-  it('finds two faults that are each enough @sweep', async () => {
+  it('finds two faults that are each enough', async () => {
     const faults = ['power-off worker-1', 'partition internet | worker-1'];
     const outage = await new Outage().play(CREATE, EXPOSE, 8, VISIT, 3, ...faults.map((one) => `!${one}`), 12);
     const causes = faults.map((one) => `fault ${one}`);
@@ -35,7 +35,7 @@ describe('the proof of an outage among harmless actions', () => {
     });
   });
 
-  it('blames a fault that its heal has ended, and not an earlier one @sweep', async () => {
+  it('blames a fault that its heal has ended, and not an earlier one', async () => {
     const cut = 'partition internet | worker-1';
     const outage = await new Outage().play('!pause worker-1', 1, '!heal 1', CREATE, EXPOSE, 8, VISIT, 3);
     await outage.play(`!${cut}`, 16, 'fault heal 2', 3);
@@ -72,7 +72,7 @@ describe('the proof of an outage among harmless actions', () => {
     });
   });
 
-  it('blames a command inside ssh for a condition @sweep', async () => {
+  it('blames a command inside ssh for a condition', async () => {
     const outage = await new Outage().play('!slow-disk worker-1 5ms');
     for (const text of ['ssh worker-1', 'systemctl stop kubelet', 'exit']) {
       const message = JSON.stringify({ session: 1, kind: 'line', text });
@@ -88,7 +88,7 @@ describe('the proof of an outage among harmless actions', () => {
     });
   });
 
-  it('blames a saved file and its apply for a failed command @sweep', async () => {
+  it('blames a saved file and its apply for a failed command', async () => {
     const outage = await new Outage().play('kubectl create namespace other');
     const quota = {
       apiVersion: 'v1',
@@ -124,7 +124,7 @@ describe('the proof of an outage among harmless actions', () => {
     });
   });
 
-  it('blames the last outage, and not a repaired one with the same symptom @sweep', async () => {
+  it('blames the last outage, and not a repaired one with the same symptom', async () => {
     const select = (app: string): string => `kubectl set selector service web app=${app}`;
     const outage = await new Outage().play(CREATE, EXPOSE, 8, select('old'), 1, select('web'), 3, select('wbe'), 2);
     const proof = await outage.prove((at) => ({ kind: 'symptom', key: '/registry/services/specs/default/web', at }));

@@ -106,7 +106,7 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
   });
 });
 
-test('etcd tells of slow disks and of a lost quorum', async () => {
+test('etcd tells of slow disks and of a lost quorum @sweep', async () => {
   run = await Watched.boot({ workers: 1 });
   await act('slow-disk cp-2 5s', 'slow-disk cp-3 5s');
   await run.until(/^etcd has no leader: the disks on cp-2 and cp-3 are too slow/);
@@ -122,7 +122,7 @@ test('etcd tells of slow disks and of a lost quorum', async () => {
   expect(why().origin?.command).toBe(`pause ${host}/etcd`);
 }, 60_000);
 
-test('a scheduler behind an isolated API server names the cut', async () => {
+test('a scheduler behind an isolated API server names the cut @sweep', async () => {
   run = await Watched.boot({ workers: 1 });
   const cut = 'partition cp-2 | cp-1 cp-3';
   await act(cut);
@@ -133,14 +133,14 @@ test('a scheduler behind an isolated API server names the cut', async () => {
   expect(new Set(beliefs.filter(({ bad }) => bad).map(({ origin }) => origin?.command))).toEqual(new Set([cut]));
 }, 60_000);
 
-test('kubelets that lose their API server do not count as silent', async () => {
+test('kubelets that lose their API server do not count as silent @sweep', async () => {
   run = await Watched.boot({ workers: 1 });
   run.cluster.fault('power-off cp-2');
   await run.until(/^cp-2 is off, but/);
   await expect(run.until(/^(?!cp-2 is off, but|etcd has)/, 30)).rejects.toThrow('no headline matches');
 }, 60_000);
 
-test('an election names only the fault that cost the leader its majority', async () => {
+test('an election names only the fault that cost the leader its majority @sweep', async () => {
   run = await Watched.boot({ controlPlanes: 1, workers: 1, etcd: 'external', etcdMembers: 5 });
   const { host } = must(etcdLeader(run.model.world));
   await act(`power-off ${host === 'etcd-1' ? 'etcd-2' : 'etcd-1'}`, `one-way ${host}`);
@@ -148,7 +148,7 @@ test('an election names only the fault that cost the leader its majority', async
   expect(asked(run, 'etcd leader').steps.filter(({ by }) => by === 'fault')).toHaveLength(1);
 }, 60_000);
 
-test('a zone outage has one name and one prediction', async () => {
+test('a zone outage has one name and one prediction @sweep', async () => {
   run = await Watched.boot({ workers: 10, zones: 3 });
   await run.type('kubectl create deployment web --image=nginx --replicas=10', 'kubectl rollout status deployment web');
   const { world } = run.model;

@@ -4,7 +4,7 @@ import { etcdPlanOf, runEtcdPlan } from './etcd-run.ts';
 const SEEDS = 5;
 const SECONDS = 20;
 
-it('etcd alone under constant faults stays safe and linearizable, misses no event and agrees at the end', async () => {
+it('etcd alone under constant faults stays safe and linearizable, misses no event and agrees at the end @sweep', async () => {
   const totals = { elections: 0, faults: 0, acknowledgedWrites: 0, watched: 0, unknown: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
     const report = await runEtcdPlan(etcdPlanOf(seed, SECONDS));

@@ -34,7 +34,7 @@ function shapeOf(help: string): Shape {
   };
 }
 
-describe.skipIf(realKubectl === undefined)("help has upstream's structure", () => {
+describe.skipIf(realKubectl === undefined)("help has upstream's structure @sweep", () => {
   let bench: Bench;
   beforeAll(async () => {
     bench = await Bench.start('--kubernetes-version', LATEST_VERSION, '--workers', '1', '--control-planes', '1');

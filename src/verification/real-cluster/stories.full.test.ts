@@ -35,9 +35,17 @@ async function bootLikeTheRealCluster(): Promise<Cluster> {
   return cluster;
 }
 
-it.each(readdirSync(`${FOLDER}/stories`))('%s gets the answers of the real cluster', async (file) => {
+const storyIn = (file: string): string => readFileSync(`${FOLDER}/stories/${file}`, 'utf8');
+const FILES = readdirSync(`${FOLDER}/stories`);
+/** The scenarios and lessons inject the same faults in CI. */
+const hasFault = (file: string): boolean => /^fault /m.test(storyIn(file));
+
+it.each(FILES.filter((file) => !hasFault(file)))('%s gets the answers of the real cluster', expectRealAnswers);
+it.each(FILES.filter(hasFault))('%s gets the answers of the real cluster @sweep', expectRealAnswers);
+
+async function expectRealAnswers(file: string): Promise<void> {
   const cluster = await bootLikeTheRealCluster();
-  const story = readFileSync(`${FOLDER}/stories/${file}`, 'utf8');
+  const story = storyIn(file);
   const differences: string[] = [];
   for (const [, isQuestion, line = '', ignored, recorded = ''] of story.matchAll(
     /^(\? )?(\w.*)\n(! .*\n)?((?:> .*\n)*)/gm,
@@ -54,4 +62,4 @@ it.each(readdirSync(`${FOLDER}/stories`))('%s gets the answers of the real clust
   }
   expect(story).toMatch(/^> /m);
   expect(differences.join('\n')).toBe('');
-});
+}
