@@ -145,7 +145,7 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await button('Back to now').click();
 });
 
-test('a dropped fault in the past starts a branch at that moment, and the present stays @ci @sweep', async () => {
+test('a dropped fault in the past starts a branch at that moment, and the present stays @sweep', async () => {
   const present = await recordingOf(page);
   const moment = await goBack();
   await dropFault(cluster, 'power-off', cluster.target('machine:worker-1'));

@@ -11,10 +11,8 @@ const SMALLEST = '#controlPlanes=1&workers=1';
 /** `npm test -- --full` finds Firefox. */
 const firefoxPath = process.env['FIREFOX'] ?? '';
 
-for (const [placement, tag] of Object.entries({ workers: '@ci', 'in-thread': '@sweep' }))
-  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement} ${tag}`, async ({
-    page,
-  }) => {
+for (const placement of ['workers', 'in-thread'])
+  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement}`, async ({ page }) => {
     const served = await serveDist('/any/path/');
     try {
       // Our own server sends the policy to the workers. The other one has a base path.

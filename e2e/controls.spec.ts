@@ -28,7 +28,7 @@ test.afterAll(() => page.close());
 const tab = (name: string) => page.getByRole('tab', { name, exact: true });
 const faults = async () => (await recordingOf(page)).inputs.filter(({ kind }) => kind === 'fault');
 
-test('a command that is typed outside the terminal lands in it, and is no series of shortcuts', async () => {
+test('a command that is typed outside the terminal lands in it, and is no series of shortcuts @sweep', async () => {
   await run(cluster, 'fault pause worker-2/kubelet');
   const before = await faults();
   await cluster.target('machine:worker-1').click({ position: { x: 100, y: 8 } });
@@ -57,7 +57,7 @@ test('a command that is typed outside the terminal lands in it, and is no series
   }
 });
 
-test('the suggestions of the toolbar and of help do not collide', async () => {
+test('the suggestions of the toolbar and of help do not collide @sweep', async () => {
   for (const name of ['web', 'web-2']) {
     await choose(page, 'nginx × 6', 'Add');
     await expect(cluster.terminal).toContainText(`service/${name} exposed`);
@@ -67,7 +67,7 @@ test('the suggestions of the toolbar and of help do not collide', async () => {
   await expect(cluster.terminal).not.toContainText('already exists');
 });
 
-test('the dashboard answers in a paused run, proposes the present replicas, and acts only on a row that the user chose', async () => {
+test('the dashboard answers in a paused run, proposes the present replicas, and acts only on a row that the user chose @sweep', async () => {
   const dashboard = page.getByRole('region', { name: 'dashboard' });
   await run(cluster, 'kubectl scale deployment my-app --replicas=0');
   await pauseRun(page);
@@ -98,7 +98,7 @@ test('the dashboard answers in a paused run, proposes the present replicas, and 
   await tab('etcd log').tap();
 });
 
-test('the clock says which speed the run reaches', async () => {
+test('the clock says which speed the run reaches @sweep', async () => {
   await setSpeed(page, 'max');
   await expect(page.getByRole('banner')).toContainText(/runs at [\d.]+×/);
   await setSpeed(page, '1×');
@@ -116,7 +116,7 @@ function wordsOfPage(): Promise<string> {
   });
 }
 
-test('the page calls the host of outside clients "your kubectl" everywhere', async () => {
+test('the page calls the host of outside clients "your kubectl" everywhere @sweep', async () => {
   const check = async () => expect((await wordsOfPage()).match(/.*\bdoor\b.*/gi)).toBeNull();
   await run(cluster, 'fault power-off nothing');
   await expect(cluster.terminal).toContainText('unknown machine');

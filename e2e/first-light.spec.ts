@@ -78,7 +78,7 @@ test("the cluster uses more than twenty workers, and a power-off ends only its m
   await expect(component('worker-2/kubelet')).toHaveAttribute('data-state', 'running');
 });
 
-test('a control-plane machine loses its four components in a power-off and restarts them', async () => {
+test('a control-plane machine loses its four components in a power-off and restarts them @sweep', async () => {
   const before = dedicated();
   await dropFault(cluster, 'power-off', machine('cp-3'));
   await expect(component('cp-3/etcd')).toHaveAttribute('data-state', 'exited');
@@ -89,7 +89,7 @@ test('a control-plane machine loses its four components in a power-off and resta
   await expect.poll(dedicated).toBe(before);
 });
 
-test("the editor's Deployment runs on several machines, answers visitors and logs the visits", async () => {
+test("the editor's Deployment runs on several machines, answers visitors and logs the visits @sweep", async () => {
   await page.getByRole('tab', { name: 'Editor' }).click();
   await expect(page.locator('.monaco-editor').first()).toBeVisible();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
@@ -117,7 +117,7 @@ test("the editor's Deployment runs on several machines, answers visitors and log
   expect(served.size).toBeGreaterThan(1);
 });
 
-test('an etcd member fails with its worker, and its kubelet restarts it', async () => {
+test('an etcd member fails with its worker, and its kubelet restarts it @sweep', async () => {
   const restarts = async (): Promise<number> =>
     Number(/etcd-cp-3\s+1\/1\s+Running\s+(\d+)/.exec(await printed('kubectl get pod etcd-cp-3 -n kube-system'))?.[1]);
   const before = await restarts();
@@ -174,7 +174,7 @@ function sorted(command: string): string {
     .join(' -> ');
 }
 
-test('each fault has a key', async () => {
+test('each fault has a key @sweep', async () => {
   for (const [key, target, state] of [
     ['o', 'machine:worker-1', 'off'],
     ['k', 'component:worker-1/kubelet', 'exited'],
@@ -268,7 +268,7 @@ function save(path: string, text: string): Promise<unknown> {
   );
 }
 
-test('reset with another seed and size', async () => {
+test('reset with another seed and size @ci @sweep', async () => {
   await choose(page, 'New cluster');
   await page.getByLabel('Seed').fill('7');
   await page.getByLabel(/^Control-plane machines/).selectOption('1');
@@ -281,7 +281,7 @@ test('reset with another seed and size', async () => {
   expect(nodes.match(/ Ready /g)).toHaveLength(3);
 });
 
-test('a saved run replays identically, and a damaged file gets a helpful message', async () => {
+test('a saved run replays identically, and a damaged file gets a helpful message @sweep', async () => {
   await dropFault(cluster, 'kill', component('worker-1/kubelet'), { x: 0.5, y: 0.5 });
   await expect(component('worker-1/kubelet')).toHaveAttribute('data-state', 'exited');
   await expect(component('worker-1/kubelet')).toHaveAttribute('data-state', 'running');
@@ -310,7 +310,7 @@ test('a saved run replays identically, and a damaged file gets a helpful message
   expect(await statusOf(page)).toMatchObject({ now: recording.until, hash: recording.hash });
 });
 
-test('the page made no foreign request, logged no error and kept its policy', () => {
+test('the page made no foreign request, logged no error and kept its policy @ci @sweep', () => {
   const origin = new URL(page.url()).origin;
   expect(requests.filter((url) => !url.startsWith(origin) && !/^(data|blob):/.test(url))).toEqual([]);
   expect(requests.length).toBeGreaterThan(20);

@@ -63,7 +63,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await expect(second.terminal).toContainText('my-draft');
 });
 
-test('the terminal takes pasted text and endless output, and files come and go', async ({ page, context }) => {
+test('the terminal takes pasted text and endless output, and files come and go @sweep', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = await openCluster(page, BARE);
   const { terminal } = cluster;

@@ -112,7 +112,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
   expect(lesson.problems).toEqual([]);
 });
 
-test('an exercise hides its diagnosis, refuses a dodge, and has variants', async ({ page }) => {
+test('an exercise hides its diagnosis, refuses a dodge, and has variants @sweep', async ({ page }) => {
   await page.addInitScript((text) => localStorage.setItem('kubarium.progress-1', text), fixture('progress-1.json'));
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));

@@ -16,7 +16,7 @@ test.use({
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-test('a link to 5,000 workers gets an estimate and a smaller cluster, and a long boot can be cancelled', async ({
+test('a link to 5,000 workers gets an estimate and a smaller cluster, and a long boot can be cancelled @sweep', async ({
   page,
 }) => {
   const warning = page.getByRole('dialog', { name: 'This cluster may not fit in memory' });

@@ -75,7 +75,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   });
 
-  test('kubectl applies a manifest from GitHub', async () => {
+  test('kubectl applies a manifest from GitHub @ci @sweep', async () => {
     const { page } = cluster;
     const place = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/far.yaml';
     const headers = { 'access-control-allow-origin': '*' };
@@ -85,7 +85,7 @@ test.describe('a highly available cluster', () => {
     await expect(cluster.terminal).toContainText('namespace/far created');
   });
 
-  test('everything can be done with the keyboard', async () => {
+  test('everything can be done with the keyboard @ci @sweep', async () => {
     const { page } = cluster;
     await cluster.target('machine:worker-1').focus();
     // Two quick presses cancel each other, although the page learns of the first one later.
@@ -112,7 +112,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByRole('button', { name: /^Heal:/ })).toHaveCount(0);
   });
 
-  test('input never becomes markup', async () => {
+  test('input never becomes markup @ci @sweep', async () => {
     const { page } = cluster;
     await showPanel(page, 'Internet');
     await page.getByLabel('how often').selectOption({ index: 0 });
@@ -122,7 +122,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.locator('img')).toHaveCount(0);
   });
 
-  test('a recording of all this and of six faults replays in Node to the same hash', async () => {
+  test('a recording of all this and of six faults replays in Node to the same hash @sweep', async () => {
     const { page } = cluster;
     // The API server's worker fetches these texts at first use. This must not change the run.
     await run(cluster, 'kubectl explain deployment.spec.strategy.type | grep enum');

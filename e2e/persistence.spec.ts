@@ -31,7 +31,7 @@ const drop = (page: Page, text: string): Promise<void> =>
     document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
   }, text);
 
-test('the page asks for persistent storage with the first work, and tells a refusal once', async ({ page }) => {
+test('the page asks for persistent storage with the first work, and tells a refusal once @sweep', async ({ page }) => {
   const requests = await answerWith(page, false);
   const cluster = await openPaused(page, BARE);
   expect(await requests()).toBe(0);

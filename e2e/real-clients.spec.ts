@@ -145,7 +145,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   expect(replayInNode(recording, 'pool')).toMatchObject({ hash: recording.hash, same: true, placement: 'pool' });
 });
 
-test('one page has the gateway at a time: another page can take it, and gives it back when it closes', async ({
+test('one page has the gateway at a time: another page can take it, and gives it back when it closes @sweep', async ({
   page,
   context,
 }) => {

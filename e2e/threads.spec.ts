@@ -19,7 +19,7 @@ async function untilWorkersLead(page: Page): Promise<void> {
   await expect(threads(page)).toHaveText(/^\d\d threads$/);
 }
 
-test('workers end in a long hurry and come back, and the user can choose one thread', async ({ page }) => {
+test('workers end in a long hurry and come back, and the user can choose one thread @sweep', async ({ page }) => {
   const cluster = await openCluster(page, SMALLEST);
   const onlyTheHub = () => expect.poll(() => page.workers().length).toBe(1);
   await untilWorkersLead(page);

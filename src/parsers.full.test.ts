@@ -305,7 +305,7 @@ describe.each(LANGUAGES)('the parser for %s', (_name, run, errors, tokens) => {
     }
   };
 
-  it('ends, and throws only its own errors', async () => {
+  it('ends, and throws only its own errors @sweep', async () => {
     await fc.assert(fc.asyncProperty(fc.oneof(short(4), short(12), fc.string({ unit: 'binary' })), check), {
       seed: 1,
       numRuns: 600,

@@ -58,7 +58,7 @@ it('lets a probe wait behind the requests to a described image', async () => {
   expect(await type('kubectl events --for pod/slow')).toMatch(/Readiness probe failed.*deadline exceeded/);
 });
 
-describe('1,000 lists of pods at once', () => {
+describe('1,000 lists of pods at once @sweep', () => {
   const FLOOD =
     '-c 1000 -H "Authorization: Bearer $(cat /var/run/secrets/kubernetes.io/serviceaccount/token)" https://10.96.0.1/api/v1/pods';
   const top = async (): Promise<number> =>
@@ -97,7 +97,7 @@ describe('1,000 lists of pods at once', () => {
   });
 });
 
-describe('CoreDNS with limits of 10m and 18Mi', () => {
+describe('CoreDNS with limits of 10m and 18Mi @sweep', () => {
   /** Asks the pod itself, because its Service drops it when its probes wait too long. */
   async function lookUp(dig: string): Promise<string> {
     const ip = await type("kubectl get pods -n kube-system -l k8s-app=kube-dns -o jsonpath='{..podIP}'");

@@ -88,7 +88,7 @@ describe('commands without end', () => {
   });
 });
 
-describe('large and hard input', () => {
+describe('large and hard input @sweep', () => {
   it.each<[script: string, out: string]>([
     [`echo ${FORTY} | grep -E '^(a+)+$'; echo $?`, '1\n'],
     [`echo ${FORTY} | sed -E 's/^(a+)+$/x/' | awk '!/^(a+)+$/' | jq -R 'test("^(a+)+$")'`, 'false\n'],
@@ -107,7 +107,7 @@ describe('large and hard input', () => {
   });
 });
 
-describe('sizes', () => {
+describe('sizes @sweep', () => {
   const MAKE = 'dd if=/dev/zero of=f bs=1M count=5 status=none';
   it.each([
     'wc -c < f',

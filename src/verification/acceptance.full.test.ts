@@ -78,19 +78,22 @@ describe('a highly available cluster', () => {
     expect(checks.violations).toEqual([]);
   });
 
-  it.each([1, 2, 3])('keeps three API servers behind the load balancer during the boot (seed %i)', async (seed) => {
-    const down: string[] = [];
-    const cluster = new Cluster({
-      seed,
-      onTrace(events) {
-        for (const event of events)
-          if (event.kind === 'note' && event.note.type === 'balancer.backend' && !event.note.healthy)
-            down.push(event.note.backend);
-      },
-    });
-    await cluster.runFor(20 * SECOND);
-    expect(down).toEqual([]);
-  });
+  it.each([1, 2, 3])(
+    'keeps three API servers behind the load balancer during the boot (seed %i) @sweep',
+    async (seed) => {
+      const down: string[] = [];
+      const cluster = new Cluster({
+        seed,
+        onTrace(events) {
+          for (const event of events)
+            if (event.kind === 'note' && event.note.type === 'balancer.backend' && !event.note.healthy)
+              down.push(event.note.backend);
+        },
+      });
+      await cluster.runFor(20 * SECOND);
+      expect(down).toEqual([]);
+    },
+  );
 
   it('repeats the same run for the same seed only', async () => {
     const hashes = [];
@@ -251,7 +254,7 @@ describe('the control plane', () => {
     expect(checks.violations).toEqual([]);
   });
 
-  it('without a quorum refuses writes while pods keep serving, and recovers afterwards', async () => {
+  it('without a quorum refuses writes while pods keep serving, and recovers afterwards @sweep', async () => {
     const { cluster, checks } = await withWeb(4);
     const acknowledged = await cluster.type('kubectl create configmap before --from-literal=a=1');
     expect(acknowledged).toBe('configmap/before created\n');
@@ -275,7 +278,7 @@ describe('the control plane', () => {
     expect(checks.violations).toEqual([]);
   });
 
-  it('behaves as the real one with a killed API server, a killed load balancer, a slow disk and a one-way cut', async () => {
+  it('behaves as the real one with a killed API server, a killed load balancer, a slow disk and a one-way cut @sweep', async () => {
     const { cluster, checks } = await withWeb(5);
     cluster.fault('kill cp-2/kube-apiserver');
     expect(await cluster.type('kubectl get nodes -o name')).toContain('node/cp-2');

@@ -219,7 +219,7 @@ describe('the cluster reacts as predicted', () => {
     );
   });
 
-  it('without room, without a controller manager, and with too many silent nodes', async () => {
+  it('without room, without a controller manager, and with too many silent nodes @sweep', async () => {
     const run = await Watched.boot({ controlPlanes: 1, workers: 3 });
     const cpu = must(nodeOf(run.cluster.view, 'worker-1').status?.allocatable?.['cpu']);
     const requests = { cpu: `${(cpu.endsWith('m') ? parseInt(cpu) : Number(cpu) * 1_000) * 0.6}m` };

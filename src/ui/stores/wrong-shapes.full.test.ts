@@ -95,7 +95,7 @@ it('checks an object under another key by its kind', () => {
   expect(objectOf(model.world.objects.get(key) ?? expect.fail())).toEqual({ kind: 'Endpoints', metadata: {} });
 });
 
-it('reads and explains objects with a wrong value in any field', () => {
+it('reads and explains objects with a wrong value in any field @sweep', () => {
   const stored = [...model.world.objects.values()].filter(({ value }) => value.includes('"metadata"'));
   // The newest object of each kind, and the user's objects.
   const newest = new Map(stored.map((one) => [kindPrefix(one.key), one]));

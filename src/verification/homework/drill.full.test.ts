@@ -18,9 +18,9 @@ const HALF = 'kubectl scale deployment shop --replicas=2';
 
 it.each([
   ['the solution', 'alone', 'kubectl scale deployment shop api --replicas=2'],
-  ['a deleted tier', 'unsolved', `${HALF}; kubectl delete deployment,service api`],
-  ['a tier without pods', 'unsolved', `${HALF}; kubectl delete deployment api`],
-  ['an own drill file', 'unsolved', "echo '{format: kubarium-drill/1, skip: [crash]}' > drill.yaml"],
+  ['a deleted tier @sweep', 'unsolved', `${HALF}; kubectl delete deployment,service api`],
+  ['a tier without pods @sweep', 'unsolved', `${HALF}; kubectl delete deployment api`],
+  ['an own drill file @sweep', 'unsolved', "echo '{format: kubarium-drill/1, skip: [crash]}' > drill.yaml"],
 ])('the grader drills %s and ignores the stored verdict', async (_, kind, line) => {
   const seed = seedOf(assignment, 0, student, lesson);
   const run = new LessonRun(lesson, seed);

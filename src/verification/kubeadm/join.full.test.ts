@@ -84,7 +84,7 @@ it('flags that earlier releases ignored still only get a warning', async () => {
   }
 });
 
-it('the first machine of a ready-made cluster leaves etcd and joins again', async () => {
+it('the first machine of a ready-made cluster leaves etcd and joins again @sweep', async () => {
   const checks = new InvariantChecks();
   const cluster = new Cluster({ topology: { workers: 0 }, onTrace: (events) => checks.see(events) });
   const voters = () => cluster.type('sleep 3; ssh cp-2 etcdctl member list | grep false | cut -d, -f3 | sort | xargs');

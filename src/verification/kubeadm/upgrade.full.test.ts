@@ -138,7 +138,7 @@ it.each<readonly [Partial<Topology>, string]>([
   expect(checks.violations).toEqual([]);
 });
 
-it('rolls back components that do not return, and succeeds once the cause is fixed', async () => {
+it('rolls back components that do not return, and succeeds once the cause is fixed @sweep', async () => {
   const cluster = new Cluster({ topology: { controlPlanes: 1, workers: 0 } });
   const apply = (flags: string) => cluster.type(`ssh cp-1 kubeadm upgrade apply v1.36.3 ${flags}`, 15 * MINUTE);
   const tags = () => cluster.type(`ssh cp-1 'cat /etc/kubernetes/manifests/*' | sed -n 's/.*image: .*://p' | xargs`);

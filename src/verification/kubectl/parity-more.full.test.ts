@@ -1,3 +1,3 @@
 import { describeParity } from './parity.testing.ts';
 
-describeParity(/^parity-.*\.txt$/, '@sweep');
+describeParity(/^parity-.*\.txt$/);

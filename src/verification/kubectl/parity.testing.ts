@@ -40,9 +40,9 @@ export async function expectSameRead(ours: () => Promise<string>, real: () => Pr
 }
 
 /** Runs the lines of all matching files, one after the other, on one cluster. */
-export function describeParity(named: RegExp, tag = ''): void {
+export function describeParity(named: RegExp): void {
   const files = readdirSync(import.meta.dirname).filter((name) => named.test(name));
-  describe.skipIf(realKubectl === undefined)(`our kubectl prints the same as the real one ${tag}`, () => {
+  describe.skipIf(realKubectl === undefined)('our kubectl prints the same as the real one @sweep', () => {
     let bench: Bench;
     beforeAll(async () => {
       bench = await Bench.start('--kubernetes-version', LATEST_VERSION, '--workers', '2', '--control-planes', '1');

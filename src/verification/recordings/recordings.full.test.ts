@@ -63,7 +63,7 @@ it('adds a machine, and scales in the dashboard', async () => {
   expect(new Set(pods.map(({ spec }) => spec.nodeName)).size).toBe(4);
 });
 
-it('finds the replacements, addresses and ports of a run whose streams have shifted', async () => {
+it('finds the replacements, addresses and ports of a run whose streams have shifted @sweep', async () => {
   const { printed } = await replayed(saved('d-replacements-services'));
   expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(4);
   expect(printed).not.toContain('NotFound');
@@ -81,7 +81,7 @@ it('deletes the pod of the first release, also after the run is saved again', as
   expect((await replayed(link)).cluster.hash()).toBe(cluster.hash());
 });
 
-it('gives no pod a name that the user has mistyped', async () => {
+it('gives no pod a name that the user has mistyped @sweep', async () => {
   const mistyped = parseRecording(textOf('a-delete-pod-power-off.json').replace('bbm4t', 'bbm4z'));
   expect(await choicesFor(mistyped)).toEqual({ streams: ['kubarium/1'] });
 });

@@ -12,6 +12,33 @@ export const QUICK = [
   'workloads/pod-failures.txt',
 ];
 
+/** Further cases of features that CI covers with a lesson, an exam task or another transcript. */
+const SWEEP = [
+  'control-plane/changed-settings.txt',
+  'control-plane/component-mounts.txt',
+  'control-plane/damaged-logs.txt',
+  'control-plane/forced-etcd.txt',
+  'control-plane/full-disk.txt',
+  'control-plane/local-wiring.txt',
+  'control-plane/lost-quorum.txt',
+  'control-plane/replaced-member.txt',
+  'control-plane/tokens.txt',
+  'network/cloud-routes.txt',
+  'network/debug-services.txt',
+  'network/dns-plugins.txt',
+  'network/flushed-rules.txt',
+  'network/ingress-controllers.txt',
+  'network/ingress-settings.txt',
+  'network/minikube.txt',
+  'network/near-endpoints.txt',
+  'nodes/out-of-memory.txt',
+  'nodes/replaced-workers.txt',
+  'nodes/stopped-kubelet.txt',
+  'workloads/autoscaling.txt',
+  'workloads/broken-rollout.txt',
+  'workloads/jobs.txt',
+];
+
 export const slowScenariosIn = (area: string): string[] =>
   readdirSync(join(import.meta.dirname, area))
     .map((name) => `${area}/${name}`)
@@ -19,11 +46,12 @@ export const slowScenariosIn = (area: string): string[] =>
     .sort();
 
 export function testScenarios(paths: readonly string[]): void {
-  it.each(paths)('%s matches its transcript', async (path) => {
-    const scenario = new Scenario();
-    const differences = await runTranscript(join(import.meta.dirname, path), (command, words, input) =>
-      scenario.run(command, words, input),
-    );
-    expect(differences).toEqual([]);
-  });
+  for (const path of paths)
+    it(`${path} matches its transcript${SWEEP.includes(path) ? ' @sweep' : ''}`, async () => {
+      const scenario = new Scenario();
+      const differences = await runTranscript(join(import.meta.dirname, path), (command, words, input) =>
+        scenario.run(command, words, input),
+      );
+      expect(differences).toEqual([]);
+    });
 }
