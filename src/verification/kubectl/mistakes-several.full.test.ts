@@ -1,3 +1,3 @@
 import { describeParity } from './parity.testing.ts';
 
-describeParity(/^mistakes-several\.txt$/, '@sweep');
+describeParity(/^mistakes-several\.txt$/);

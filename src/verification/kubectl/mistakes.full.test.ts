@@ -1,3 +1,3 @@
 import { describeParity } from './parity.testing.ts';
 
-describeParity(/^mistakes(-everyday)?\.txt$/, '@sweep');
+describeParity(/^mistakes(-everyday)?\.txt$/);
