@@ -63,7 +63,7 @@ it('adds a machine, and scales in the dashboard', async () => {
   expect(new Set(pods.map(({ spec }) => spec.nodeName)).size).toBe(4);
 });
 
-it('finds the replacements, addresses and ports of a run whose streams have shifted @sweep', async () => {
+it('finds the replacements, addresses and ports of a run whose streams have shifted', async () => {
   const { printed } = await replayed(saved('d-replacements-services'));
   expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(4);
   expect(printed).not.toContain('NotFound');

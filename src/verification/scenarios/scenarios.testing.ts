@@ -12,7 +12,7 @@ export const QUICK = [
   'workloads/pod-failures.txt',
 ];
 
-/** Further cases of features that CI covers with a lesson, an exam task or another transcript. */
+/** These run only in the sweep, to keep CI within its time limit. */
 const SWEEP = [
   'control-plane/changed-settings.txt',
   'control-plane/component-mounts.txt',
