@@ -7,12 +7,11 @@ import react from '@vitejs/plugin-react';
 import type { Plugin, PreviewServer, ViteDevServer } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { buildId } from './scripts/plugins/build-id.mjs';
-import { firstLoadGroup } from './scripts/plugins/first-load.mjs';
+import { chunkGroups } from './scripts/plugins/chunk-groups.mjs';
 import { kubernetesTexts } from './scripts/plugins/kubernetes-texts.mjs';
 import { lessonHeaders } from './scripts/plugins/lesson-headers.mjs';
 import { nodeGuest } from './scripts/plugins/node-guest.mjs';
-import { workerEntries } from './scripts/plugins/worker-entries.mjs';
-import { addLicenses, collectLicenses } from './scripts/plugins/worker-licenses.mjs';
+import { portablePreload, workerEntries } from './scripts/plugins/worker-entries.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
 import { selectedTiers, tiersOfFile, titlePattern } from './scripts/test/tiers.ts';
 import { V8_FLAGS } from './scripts/test/v8-flags.mjs';
@@ -76,11 +75,6 @@ function isolated(): Plugin {
 /** Its address must stay the same, and its folder is all that it serves. */
 const OFFLINE = 'offline.js';
 
-const LICENSES = 'licenses.txt';
-
-/** They need only a part of the page. embed.html imports start.tsx, so it needs all of it. */
-const OTHER_PAGES = { class: at('./class.html'), dashboard: at('./dashboard.html') };
-
 export default defineConfig({
   base: './',
   plugins: [
@@ -91,15 +85,11 @@ export default defineConfig({
     lessonHeaders(),
     isolated(),
     gatewayPlugin(),
-    addLicenses(LICENSES),
+    workerEntries(),
+    portablePreload(),
+    chunkGroups(),
     offlineFiles(),
   ],
-  worker: {
-    format: 'es',
-    plugins: () => [kubernetesTexts(), nodeGuest(), buildId(), collectLicenses(), workerEntries()],
-    // A cluster starts more than 20 workers at once. Each loads one file, not one for each part that late modules share with it.
-    rollupOptions: { output: { codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } } },
-  },
   // Vite's scanner does not follow `new Worker(new URL(…))`: unlisted entries would make it reload the page at first boot.
   optimizeDeps: {
     entries: ['index.html', 'class.html', 'dashboard.html', 'embed.html', 'workers/*.ts'],
@@ -123,17 +113,17 @@ export default defineConfig({
   },
   build: {
     target: 'es2023',
-    license: { fileName: LICENSES },
+    license: { fileName: 'licenses.txt' },
     rollupOptions: {
       input: {
         main: at('./index.html'),
         embed: at('./embed.html'),
-        ...OTHER_PAGES,
+        class: at('./class.html'),
+        dashboard: at('./dashboard.html'),
         offline: at('./workers/offline.ts'),
       },
       output: {
         entryFileNames: ({ name }) => (name === 'offline' ? OFFLINE : 'assets/[name]-[hash].js'),
-        codeSplitting: { groups: [firstLoadGroup(OTHER_PAGES)] },
       },
     },
   },

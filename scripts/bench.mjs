@@ -16,7 +16,6 @@ import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs'
 import { visits } from './bench/visits.mjs';
 import { branches, skip } from './bench/waiting.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
-import { builtWorkers } from './plugins/worker-entries.mjs';
 
 const RUNS = Number(process.env['RUNS'] ?? 3);
 /** Pages of two commits never share a port at the same time. */
@@ -153,18 +152,17 @@ function page(measure) {
   return (tree) => withPage(tree, tree === root ? PORT : PORT + 1, measure);
 }
 
-/** The code that a browser loads. Workers do not share code, so each one counts. */
+/** The larger chunks of the build. */
 function sizes(tree) {
   if (tree !== root) throw new Error('only this commit is built here');
   ensureBuild();
   const assets = join(tree, 'dist', 'assets');
-  const entries = new Map(builtWorkers(assets).map(({ entry, code }) => [code, entry]));
   return readdirSync(assets)
     .filter((file) => file.endsWith('.js'))
     .map((file) => ({ file, size: gzipSync(readFileSync(join(assets, file))).length / 1000 }))
     .filter(({ size }) => size > 10)
     .map(({ file, size }) => ({
-      name: `bundle: ${(entries.get(file) ?? file).replace(/-[\w-]{8}\.js$/, '')}, gzip`,
+      name: `bundle: ${file.replace(/-[\w-]{8}\.js$/, '')}, gzip`,
       value: size,
       unit: 'KB',
     }));

@@ -2,16 +2,13 @@
 // cheapest first. It stops after the first stage that fails, and its last line counts the checks. CONTRIBUTING.md describes the tiers.
 // With files and no tier, the checks `unit` and `browser` run every test in these files.
 import { randomInt } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { fork, spawn } from 'node:child_process';
 import { bundleTests } from './test/bundle-tests.mjs';
 import { realClients } from './test/real-clients.mjs';
 import { V8_FLAGS } from './test/v8-flags.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
-import { builtWorkers } from './plugins/worker-entries.mjs';
 
 const TIER_FLAGS = {
   '--ci': ['ci'],
@@ -46,7 +43,8 @@ function findBrowsers() {
 }
 
 const hasBrowsers = wantsBrowser && findBrowsers();
-const playwright = node(bin('@playwright', 'test', 'cli.js'), 'test', ...shard, ...files);
+const PLAYWRIGHT = bin('@playwright', 'test', 'cli.js');
+const playwright = node(PLAYWRIGHT, 'test', ...shard, ...files);
 
 /** The lowest priority. */
 const IDLE = 19;
@@ -59,11 +57,6 @@ const whenIdle =
     setPriority(child.pid, IDLE);
     return passes(child);
   };
-
-/** gzip bytes that index.html loads before the user opens anything. */
-const FIRST_LOAD_LIMIT = 340 * 1024;
-/** gzip bytes of all code that a worker loads at its start. Each machine has one. */
-const WORKER_LIMIT = 200 * 1024;
 
 /** The sweep's random runs for each Kubernetes version, over all shards. `npm run fuzz` runs more and shrinks failures. */
 const SWEEP_SEEDS = 5;
@@ -94,35 +87,6 @@ async function unit() {
   return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...shard, ...names)();
 }
 
-function sizes() {
-  const dist = join(root, 'dist');
-  const html = readFileSync(join(dist, 'index.html'), 'utf8');
-  const asked = [...html.matchAll(/(?:src|href)="\.?\/?([^"]+\.(?:js|css|woff2))"/g)].map((match) => match[1]);
-  // The first script starts the cluster and lists the files of the page.
-  const script = readFileSync(
-    join(
-      dist,
-      asked.find((file) => /\/main-[^/]+\.js$/.test(file)),
-    ),
-    'utf8',
-  );
-  for (const [, file] of script.matchAll(/"\.\/([^"]+\.(?:js|css))"/g)) asked.push(`assets/${file}`);
-  const gzip = (file) => gzipSync(readFileSync(file)).length;
-  const first = [...new Set(asked)].reduce((sum, file) => sum + gzip(join(dist, file)), gzip(join(dist, 'index.html')));
-  console.log(`first load: ${(first / 1024).toFixed(1)} KB gzip of ${FIRST_LOAD_LIMIT / 1024} KB`);
-  let ok = first <= FIRST_LOAD_LIMIT;
-  // A cluster has only one terminal.
-  for (const { entry, code } of builtWorkers(join(dist, 'assets')).filter((one) => !/^terminal-/.test(one.entry))) {
-    const file = join(dist, 'assets', code);
-    const size = gzip(file);
-    console.log(
-      `worker ${entry}: ${(size / 1024).toFixed(1)} KB gzip of ${(statSync(file).size / 1024).toFixed(0)} KB`,
-    );
-    if (size > WORKER_LIMIT) ok = false;
-  }
-  return ok;
-}
-
 /** Groups run in order. The checks of one group run at the same time. */
 const groups = [
   [
@@ -146,7 +110,8 @@ const groups = [
     ['build', () => (ensureBuild(), true)],
   ],
   [
-    ['sizes', sizes],
+    // The quick browser tests include this check of the download budget.
+    ['sizes', async () => (await findBrowsers()) && node(PLAYWRIGHT, 'test', 'e2e/opening.spec.ts')()],
     ['late modules', node(join('scripts', 'test', 'late-modules.mjs'))],
   ],
   [['unit', unit]],
@@ -161,7 +126,7 @@ const OUTLASTING = ['lint', 'format'];
 
 const only = words.filter((word) => !files.includes(word));
 const CHECKS = {
-  quick: ['build', 'sizes', 'late modules', 'unit', 'browser'],
+  quick: ['build', 'late modules', 'unit', 'browser'],
   ci: ['types', 'lint', 'format', 'build', 'unit', 'seeds', 'browser'],
   sweep: ['build', 'unit', 'seeds', 'browser'],
 };

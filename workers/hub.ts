@@ -49,7 +49,8 @@ const files: Readonly<Record<string, Start>> = {
 const machine: Start = (name) => new Worker(new URL('./node.ts', import.meta.url), { type: 'module', name });
 /** A worker of a large cluster's pool needs every program. This file has them all, and the browser has already loaded it. */
 const POOL_WORKER = 'machines: ';
-const everything: Start = (name) => new Worker(location.href, { type: 'module', name: POOL_WORKER + name });
+const everything: Start = (name) =>
+  new Worker(new URL('./hub.ts', import.meta.url), { type: 'module', name: POOL_WORKER + name });
 
 /** More spares would delay the first machines of a large cluster. */
 const MOST_SPARES = 40;

@@ -1,3 +1,4 @@
 import type { Plugin } from 'vite';
 
 export function workerEntries(): Plugin;
+export function portablePreload(): Plugin;

@@ -45,7 +45,7 @@ export async function bundleTests() {
         'shared/traces': join(src, 'ui/frame/traces.testing.ts'),
       },
       // Component tests import the whole page but never open its editor, which takes long to bundle.
-      external: [/^monaco-/, /\?worker$/],
+      external: [/^monaco-/],
       // React libraries begin with "use client", which only servers of React read.
       onwarn: (warning, warn) => warning.code === 'MODULE_LEVEL_DIRECTIVE' || warn(warning),
       output: {

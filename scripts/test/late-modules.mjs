@@ -10,7 +10,7 @@ const assets = fileURLToPath(new URL('../../dist/assets/', import.meta.url));
 const self = fileURLToPath(import.meta.url);
 const [file] = process.argv.slice(2);
 if (file === undefined)
-  process.exitCode = builtWorkers(assets).filter(({ entry }) => !loads(join(assets, entry))).length > 0 ? 1 : 0;
+  process.exitCode = builtWorkers(assets).filter((entry) => !loads(join(assets, entry))).length > 0 ? 1 : 0;
 else await loadAll(pathToFileURL(file));
 
 function loads(worker) {

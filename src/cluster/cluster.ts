@@ -13,7 +13,6 @@ import type { TraceEvent } from '../sim/trace.ts';
 import { GodView } from '../observe/god-view.ts';
 import { programs } from './programs.ts';
 import { provision } from './provision.ts';
-import { checkShapes } from '../observe/store/shapes.ts';
 import { defaultTopology, type Topology } from './topology.ts';
 
 /** 2026-01-01T00:00:00Z: the default start of virtual time. */
@@ -42,7 +41,6 @@ export class Cluster {
   readonly #onTrace: ((events: readonly TraceEvent[]) => void) | undefined;
 
   constructor(options: ClusterOptions = {}) {
-    checkShapes();
     this.topology = { ...defaultTopology, ...options.topology };
     this.#onTrace = options.onTrace;
     const { seed = 1, epoch = DEFAULT_EPOCH } = options;

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../sim/env.ts';
 import type { TraceNote } from '../../sim/trace.ts';
-import { checkShapes } from '../store/shapes.ts';
 import { NoticeFinder } from './finder.ts';
 import type { Notice } from './notice.ts';
 
@@ -68,7 +67,6 @@ describe('notices', () => {
   });
 
   it('survive objects of a wrong shape', () => {
-    checkShapes();
     const node = (conditions: unknown): object => ({ status: { conditions } });
     const key = '/registry/minions/a';
     const ready = (status: string): object => node([{ type: 'Ready', status }]);

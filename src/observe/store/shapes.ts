@@ -4,7 +4,6 @@ import { isQuantity } from '../../api/quantity.ts';
 import { fieldsOf, type Shape } from '../../api/schema.ts';
 import { isInt64 } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
-import { fitStoredWith, nameIn } from './stored.ts';
 
 type Fields = Record<string, unknown>;
 
@@ -16,12 +15,7 @@ const STORED = KINDS.filter(
 
 const CUSTOM_KEY = /^\/registry\/[^/]*\.[^/]*\//;
 
-/** Call it before a reader gets its first record. The schema is too large for the page's first load, so stored.ts cannot import it. */
-export function checkShapes(): void {
-  fitStoredWith(fitObject);
-}
-
-function fitObject(key: string, object: Fields): object {
+export function fitObject(key: string, object: Fields): object {
   const kind = STORED.find(({ storagePrefix }) => key.startsWith(storagePrefix));
   if (kind === undefined) {
     // Under keys such as /registry/masterleases/, readers trust the object's own `kind`.
@@ -33,7 +27,7 @@ function fitObject(key: string, object: Fields): object {
     return object;
   }
   const metadata = isObject(object['metadata']) ? object['metadata'] : {};
-  if (typeof metadata['name'] !== 'string') metadata['name'] = nameIn(key);
+  if (typeof metadata['name'] !== 'string') metadata['name'] = key.split('/').at(-1);
   if (kind.namespaced && typeof metadata['namespace'] !== 'string') metadata['namespace'] = key.split('/').at(-2);
   return fitStruct(kind.type, Object.assign(object, { kind: kind.kind, metadata }));
 }

@@ -7,11 +7,8 @@ import { RunObserver } from '../model/observer.ts';
 import { Facts } from '../queries/facts.ts';
 import { note } from '../queries/trace.testing.ts';
 import { prefixOfResource } from '../selectors/beliefs.ts';
-import { checkShapes } from './shapes.ts';
 import { createStore, foldStore, type Store } from './store.ts';
 import { kindPrefix, list, nameIn, parseObject, PREFIX, type Parsed } from './stored.ts';
-
-checkShapes();
 
 const put = (key: string, value = '{}', version = 1): EtcdChange => ({ key, value, createRevision: 1, version });
 const gone = (key: string): EtcdChange => ({ key, createRevision: 0, version: 0 });

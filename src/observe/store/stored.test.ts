@@ -1,9 +1,7 @@
 import { expect, it } from 'vitest';
-import { checkShapes } from './shapes.ts';
 import { parseObject } from './stored.ts';
 
 it('parses a value once for all readers, and again under a key of another kind', () => {
-  checkShapes();
   const value = '{"metadata":{"name":"a"}}';
   const pod = parseObject(value, '/registry/pods/default/a');
   expect(parseObject(value, '/registry/pods/default/a')).toBe(pod);

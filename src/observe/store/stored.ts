@@ -26,6 +26,7 @@ import type {
 import { parseJson } from '../../lib/json-int64.ts';
 import { isObject } from '../../lib/json.ts';
 import { TextCache } from '../../lib/text-cache.ts';
+import { fitObject } from './shapes.ts';
 
 /** A value in etcd. A new version is a new object. */
 export interface Stored {
@@ -127,15 +128,8 @@ export function isCustomKey(key: string): boolean {
   return /^\/registry\/(?!api(?:extensions|registration)\.k8s\.io\/)[^/.]*\.[^/]*\//.test(key);
 }
 
-let fit = (_key: string, object: Record<string, unknown>): object => object;
 /** Several readers parse each new value. */
-let recent = new TextCache<{ readonly key: string; readonly object: ApiObject }>();
-
-/** Only `checkShapes` calls it. */
-export function fitStoredWith(fitter: typeof fit): void {
-  fit = fitter;
-  recent = new TextCache();
-}
+const recent = new TextCache<{ readonly key: string; readonly object: ApiObject }>();
 
 /** Every reader of the trace parses etcd's values here. The result has the types of the key's kind, or it is empty. */
 export function parseObject(value: string | undefined, key: string): ApiObject {
@@ -144,7 +138,7 @@ export function parseObject(value: string | undefined, key: string): ApiObject {
   if (known?.key === key) return known.object;
   try {
     const parsed = parseJson(value);
-    const object = isObject(parsed) ? fit(key, parsed) : {};
+    const object = isObject(parsed) ? fitObject(key, parsed) : {};
     recent.set(value, { key, object });
     return object;
   } catch {

@@ -3,7 +3,6 @@ import type { TraceEvent } from '../../sim/trace.ts';
 import { createGuard } from '../guard.ts';
 import { NoticeFinder } from '../notices/finder.ts';
 import { NOTICE_RULES } from '../notices/index.ts';
-import { checkShapes } from '../store/shapes.ts';
 import { StoryWriter } from './writer.ts';
 
 /** Collects the story of a run that has no page. It needs the trace from the beginning. */
@@ -11,10 +10,6 @@ export class StoryObserver {
   readonly #writer = new StoryWriter();
   readonly #guard = createGuard((text, error) => console.error(`kubarium: ${text}`, error));
   readonly #finder = new NoticeFinder((notice) => this.#writer.notice(notice), NOTICE_RULES, this.#guard);
-
-  constructor() {
-    checkShapes();
-  }
 
   readonly see = (events: readonly TraceEvent[]): void => {
     for (const event of events) {

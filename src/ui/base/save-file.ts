@@ -1,4 +1,4 @@
-// class.html uses this file. `download` of modal.tsx would bring the page's styles along, and split the page's first load.
+// class.html uses this file. `download` of modal.tsx would bring the page's styles along.
 
 /** Saves a text as a file on the user's computer. */
 export function saveFile(name: string, text: string): void {

@@ -34,21 +34,15 @@ export function Charts({ end, sides }: Props): ReactNode {
   const run = useRun();
   const words = useView((view) => view.charts ?? 'on');
   const isVeiled = useVeil() === 'exercise';
-  const sources = (sides ?? [{ id: '', run }]).flatMap(({ id, run: own }): Source[] => {
-    const { series } = modelOf(own);
-    return series ? [{ id, series }] : [];
-  });
+  const sources = (sides ?? [{ id: '', run }]).map(({ id, run: own }): Source => ({ id, series: modelOf(own).series }));
   const progress = sources.map(({ id, series }) => `${id} ${series.until}`).join();
   const sheet = useMemo(() => {
     const { series } = modelOf(run);
-    if (series === undefined) return undefined;
     const { subject = selectedSubject(run) ?? usualSubject(series), names } = choiceOf(words);
     return sheetOf(sources, { subject, names, end });
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `progress` tells that the sources have changed
   }, [run, words, end, progress]);
   useEffect(() => followSelection(run), [run]);
-  if (sheet === undefined)
-    return <p className={css.empty}>The metrics have not loaded. If this continues, reload the page.</p>;
   const flags = placeFlags(isVeiled ? [] : allFlags(modelOf(run)), end);
   return (
     <div className={css.charts}>
@@ -70,7 +64,7 @@ export function Charts({ end, sides }: Props): ReactNode {
 
 function selectedSubject(run: Run): string | undefined {
   const { series } = modelOf(run);
-  return series && subjectOf(series, run.trace.getState().model.world, run.view.getState().selected);
+  return subjectOf(series, run.trace.getState().model.world, run.view.getState().selected);
 }
 
 /** The charts stay with their subject after the selection has ended, because the inspector takes room. */
@@ -85,7 +79,7 @@ function followSelection(run: Run): () => void {
 }
 
 function allFlags({ history, series }: Model): Flag[] {
-  const rates = (series?.rates.items ?? []).map(({ at, rate }): Flag => {
+  const rates = series.rates.items.map(({ at, rate }): Flag => {
     const text = rate === 0 ? 'no visitors' : `${amountText(rate, 'count')} ${rate === 1 ? 'request' : 'requests'}/s`;
     return { at, kind: 'command', text };
   });

@@ -2,13 +2,11 @@ import * as monaco from 'monaco-editor/editor';
 import 'monaco-editor/features/register.all';
 import 'monaco-editor/languages/definitions/javascript/register';
 import 'monaco-editor/languages/definitions/yaml/register';
-import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'monaco-yaml';
 import { TEXTS } from 'virtual:kubernetes-texts';
 import type { KubernetesRelease } from '../../api/releases.ts';
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
 import { manifestSchema } from './yaml-schema.ts';
-import YamlWorker from './yaml-worker.ts?worker';
 
 export { monaco };
 
@@ -35,6 +33,9 @@ const TEMPLATE_TOKENS: monaco.languages.IMonarchLanguage['tokenizer'] = {
   ],
 };
 
+const startEditorWorker = () => new Worker(new URL('./editor-worker.ts', import.meta.url), { type: 'module' });
+const startYamlWorker = () => new Worker(new URL('./yaml-worker.ts', import.meta.url), { type: 'module' });
+
 let yaml: MonacoYaml | undefined;
 /** The definitions that the schema has. */
 let known: readonly CustomResourceDefinition[] = [];
@@ -44,7 +45,7 @@ let schemaRelease: KubernetesRelease | undefined;
 function setUpMonaco(): void {
   if (yaml !== undefined) return;
   globalThis.MonacoEnvironment = {
-    getWorker: (_id, label) => (label === 'yaml' ? new YamlWorker() : new EditorWorker()),
+    getWorker: (_id, label) => (label === 'yaml' ? startYamlWorker() : startEditorWorker()),
   };
   monaco.languages.register({ id: TEMPLATE_LANGUAGE });
   monaco.languages.setMonarchTokensProvider(TEMPLATE_LANGUAGE, { tokenizer: TEMPLATE_TOKENS });
@@ -124,7 +125,7 @@ function withWorkers(): object {
     editor: {
       ...monaco.editor,
       createWebWorker: (options: WorkerOptions): unknown => {
-        const worker = new YamlWorker();
+        const worker = startYamlWorker();
         worker.postMessage('ignore');
         worker.postMessage(options.createData);
         return monaco.editor.createWebWorker({ worker });

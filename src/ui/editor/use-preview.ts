@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'react';
-import PreviewWorker from './preview-worker.ts?worker';
 import type { Preview, PreviewRequest } from './render-preview.ts';
 
 interface PreviewState extends Preview {
@@ -25,7 +24,7 @@ export function usePreview(request: PreviewRequest): PreviewState {
     };
     const slow = setTimeout(() => setPreview(({ text }) => ({ text, isSlow: true, isOutdated: true })), SLOW_AFTER_MS);
     const pause = setTimeout(() => {
-      busy = idle.current ?? new PreviewWorker();
+      busy = idle.current ?? new Worker(new URL('./preview-worker.ts', import.meta.url), { type: 'module' });
       idle.current = undefined;
       busy.onerror = () => finish({ error: WORKER_FAILED });
       busy.onmessage = ({ data }: MessageEvent<Preview>) => {

@@ -19,6 +19,6 @@ let page: Page | undefined;
 void opening.then((opened) => (page = opened));
 const session = (): Session | undefined =>
   (page?.state.getState().guest ?? page)?.state.getState().run?.state.getState().session;
-const branches = async () => (await import('./start.tsx')).loadBranches(await opening);
+const branches = async () => (await import('../session/branches/branches.ts')).branchesOf(await opening);
 /** For the browser's console and for scripts: the run that the page shows, and its branches. */
 Object.defineProperty(globalThis, 'kubarium', { value: { session, branches } });

@@ -4,7 +4,6 @@ import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { insideOfAddress } from '../../observe/model/cutaways.ts';
 import { exampleNamed, EXAMPLES, OPENING } from '../examples/examples.ts';
-import type { Branches } from '../session/branches/branches.ts';
 import { takeOffer } from '../session/gateway.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf, tell } from '../session/messages.ts';
@@ -44,14 +43,6 @@ export function startPage(hub: Hub | undefined): Page {
     });
   return page;
 }
-
-/** The first load must not name this code. */
-export async function loadBranches(page: Page): Promise<Branches> {
-  return (await import('../session/branches/branches.ts')).branchesOf(page);
-}
-
-/** embed.html loads its code from here. An entry of its own would split the first load into many more files. */
-export const loadPoster = (): Promise<unknown> => import('../embed/poster.ts');
 
 const TERMINAL = (
   <>

@@ -36,14 +36,12 @@ export async function copyReport(
   const { history, world, series } = run.trace.getState().live.model;
   const { notices, visits } = history;
   const { subject, names } = choiceOf(run.view.getState().charts ?? 'on');
-  const charts =
-    series &&
-    sheetOf([{ id: '', series }], {
-      subject: subject ?? subjectOf(series, world, target) ?? usualSubject(series),
-      names,
-      end: series.until,
-      steps: REPORT_STEPS,
-    });
+  const charts = sheetOf([{ id: '', series }], {
+    subject: subject ?? subjectOf(series, world, target) ?? usualSubject(series),
+    names,
+    end: series.until,
+    steps: REPORT_STEPS,
+  });
   const recording = run.work.recording();
   const link = recording === undefined ? location.href : linkTo({ ...recording, moment: proof.at });
   const text = reportOf({ proof, steps, notices: notices.items, visits, link, charts });

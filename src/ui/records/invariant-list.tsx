@@ -43,9 +43,7 @@ export function InvariantList(): ReactNode {
         <tbody>
           {invariants.map((invariant) => {
             const failure = broken.get(invariant.name);
-            const exemptions = isPresent
-              ? (live.model.checks?.exemptionsOf(invariant.name, model.world.now) ?? [])
-              : [];
+            const exemptions = isPresent ? live.model.checks.exemptionsOf(invariant.name, model.world.now) : [];
             return (
               <tr key={invariant.name}>
                 <td className={failure === undefined ? css.holds : css.fails}>

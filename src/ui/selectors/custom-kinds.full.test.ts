@@ -5,7 +5,6 @@ import { parseTopology } from '../../cluster/topology.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { partsOfKey, readAs } from '../../observe/store/stored.ts';
 import { pictureAt } from '../stores/past.ts';
-import { withLateReaders } from '../stores/late-readers.ts';
 import { createModel, foldEvent } from '../stores/trace-store.ts';
 import { actionsOf } from './command-lines.ts';
 import { appsOf } from '../apps/apps.ts';
@@ -21,7 +20,7 @@ import { writeText } from '../../observe/selectors/write-text.ts';
 
 const topology = parseTopology({ controlPlanes: 1, workers: 1 });
 const machines = machinesOf(topology).hosts;
-const model = withLateReaders(createModel());
+const model = createModel();
 const { world, history } = model;
 const cluster = new Cluster({ topology, onTrace: (events) => events.forEach((event) => foldEvent(model, event)) });
 

@@ -50,19 +50,11 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     return slice;
   };
   const pump = createPump(live.model, fold, (...changes) => guard(A_PART, () => folded(...changes)), browser);
-  // They load while the hub starts, and are much smaller.
-  const shapes = import('../../observe/store/shapes.ts').then(({ checkShapes }) => checkShapes(), reportUnexpected);
-  const readers = import('../stores/late-readers.ts').then(
-    (late) => late.withLateReaders(live.model),
-    reportUnexpected,
-  );
   const memory = import('./memory-guard.ts').catch(reportUnexpected);
-  const loaded = Promise.all([shapes, readers]);
   if (offer !== undefined) run.state.setState({ gateway: { kind: 'connecting' } });
   let stopped = false;
   let stopWatching: (() => void) | undefined;
   const watch: Watch = async (batch, status) => {
-    await loaded;
     if (stopped) return;
     run.work.reached(status);
     if (status.error !== undefined) void checkForUpdate();

@@ -7,7 +7,6 @@ import { BUDGETS, SWEEP_BYTES } from './budgets.ts';
 import { MAX_BUCKETS, WRITE_BUCKET } from '../../observe/model/history.ts';
 import { MAX_ALL_CAUSES, MAX_VISITS } from '../../observe/model/kept-causes.ts';
 import { oldest, worldAt } from './journal.ts';
-import { withLateReaders } from './late-readers.ts';
 import { createModel, foldEvent, NO_STATUS, type Model } from './trace-store.ts';
 
 const LARGE = 'x'.repeat(200_000);
@@ -41,7 +40,7 @@ const sizeOf = (records: Iterable<{ readonly value?: string }>): number =>
   [...records].reduce((sum, { value = '' }) => sum + value.length, 0);
 
 test('a long rush displaces only older visits', () => {
-  const model = withLateReaders(createModel());
+  const model = createModel();
   const { see, note } = feeder(model);
   const url = 'http://shop/';
   see({ kind: 'cause', id: 'typed', action: { by: 'terminal', line: 'fault power-off worker-1' } });
@@ -56,7 +55,7 @@ test('a long rush displaces only older visits', () => {
 });
 
 test('large objects fill no store beyond its budget, and their origin and present state stay', async () => {
-  const model = withLateReaders(createModel());
+  const model = createModel();
   const { write } = feeder(model);
   const changes = [];
   for (let i = 0; i < 400; i++) {
@@ -80,7 +79,7 @@ test('large objects fill no store beyond its budget, and their origin and presen
 });
 
 test('a process that prints much loses its old lines, and a quiet one keeps them', () => {
-  const model = withLateReaders(createModel());
+  const model = createModel();
   const { see } = feeder(model);
   const print = (process: string, text: string): void => see({ kind: 'output', process, stream: 'stdout', text });
   print('a/quiet', 'first');
@@ -91,7 +90,7 @@ test('a process that prints much loses its old lines, and a quiet one keeps them
 });
 
 test('the counts of a long run merge, and their sums and their newest moments stay exact', () => {
-  const model = withLateReaders(createModel());
+  const model = createModel();
   const { note } = feeder(model);
   const visits = 3 * MAX_BUCKETS;
   for (let i = 0; i < visits; i++)

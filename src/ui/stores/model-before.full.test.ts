@@ -5,7 +5,6 @@ import type { TraceEvent } from '../../sim/trace.ts';
 import { differences } from '../branches/differences.ts';
 import { worldAt } from './journal.ts';
 import { cutBefore, modelBefore } from './model-before.ts';
-import { withLateReaders } from './late-readers.ts';
 import { createModel, foldEvent, type Model } from './trace-store.ts';
 
 const events: TraceEvent[] = [];
@@ -27,7 +26,7 @@ beforeAll(async () => {
   await cluster.runFor(10 * SECOND);
 }, 120_000);
 
-function fold(from: Micros, until: Micros, model: Model = withLateReaders(createModel())): Model {
+function fold(from: Micros, until: Micros, model: Model = createModel()): Model {
   for (const event of events) if (event.at >= from && event.at < until) foldEvent(model, event);
   return model;
 }

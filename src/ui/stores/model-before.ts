@@ -44,8 +44,7 @@ export function modelBefore(parent: Model, cut: Micros): ModelBefore {
   const journal = journalAt(parent.journal, last);
   const history = ownHistory(parent, journal, last);
   const checks = new InvariantChecks();
-  for (const [name, violation] of parent.checks?.broken ?? [])
-    if (violation.at < cut) checks.broken.set(name, violation);
+  for (const [name, violation] of parent.checks.broken) if (violation.at < cut) checks.broken.set(name, violation);
   const story = new StoryWriter(storyUntil(parent.story.story(), last));
   const finder = new NoticeFinder(
     (notice) => {
@@ -61,7 +60,7 @@ export function modelBefore(parent: Model, cut: Micros): ModelBefore {
   const world = worldAt(journal, last);
   const model: Model = {
     world,
-    ...(parent.series && { series: seriesBefore(parent.series, cut, { world, history, journal }) }),
+    series: seriesBefore(parent.series, cut, { world, history, journal }),
     flights: createFlights(),
     phases: { samples, every, nextAt: (samples.at(-1)?.at ?? 0) + every },
     checkedUntil: Math.min(cut, parent.checkedUntil ?? cut),

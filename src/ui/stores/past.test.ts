@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { foldPicture, neighbour, pictureAt, recordsBetween, withRecordOf } from './past.ts';
-import { withLateReaders } from './late-readers.ts';
 import { createModel, foldEvent, type Model } from './trace-store.ts';
 
 let seq = 0;
 
 function fold(events: readonly TraceEvent[]): Model {
-  const model = withLateReaders(createModel());
+  const model = createModel();
   for (const one of events) foldEvent(model, one);
   return model;
 }

@@ -41,7 +41,7 @@ export function foldPicture({ world, flights, history }: Picture, event: TraceEv
 
 /** The same world with the history and the broken invariants that were known at the moment. */
 export function withRecordOf(shown: Pick<Picture, 'world' | 'flights'>, live: Model, at: Micros): Picture {
-  const broken = new Map([...(live.checks?.broken ?? [])].filter(([, violation]) => violation.at <= at));
+  const broken = new Map([...live.checks.broken].filter(([, violation]) => violation.at <= at));
   return { world: shown.world, flights: shown.flights, history: historyAt(live.history, at), checks: { broken } };
 }
 

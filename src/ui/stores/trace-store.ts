@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from 'zustand';
 import { UNGUARDED, type Guard } from '../../observe/guard.ts';
-import type { InvariantChecks } from '../../observe/invariants/index.ts';
+import { InvariantChecks } from '../../observe/invariants/index.ts';
 import { NoticeFinder } from '../../observe/notices/finder.ts';
 import { NOTICE_RULES } from '../../observe/notices/index.ts';
-import type { Series } from '../../observe/series/series.ts';
+import { Series } from '../../observe/series/series.ts';
 import { StoryWriter } from '../../observe/story/writer.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { SessionStatus } from '../../sim/session.ts';
@@ -23,15 +23,14 @@ export interface Picture {
   readonly world: World;
   readonly history: History;
   readonly flights: Flights;
-  readonly checks?: Pick<InvariantChecks, 'broken'>;
+  readonly checks: Pick<InvariantChecks, 'broken'>;
 }
 
 /** Everything the page has folded from the trace so far: the picture of the present, and the record of the past. */
 export interface Model extends Picture {
   readonly journal: Journal;
-  /** `withLateReaders` adds these two. */
-  readonly checks?: InvariantChecks;
-  readonly series?: Series;
+  readonly checks: InvariantChecks;
+  readonly series: Series;
   /** A branch took the model from its parent at this time. The checks have ended there. */
   readonly checkedUntil?: Micros;
   readonly phases: PhaseLane;
@@ -53,6 +52,8 @@ export function createModel(guard = UNGUARDED): Model {
     history,
     journal: createJournal(),
     flights: createFlights(),
+    checks: new InvariantChecks(guard),
+    series: new Series(),
     phases: createPhaseLane(),
     finder: new NoticeFinder(
       (notice) => {
@@ -77,9 +78,9 @@ export function foldEvent(model: Model, recorded: TraceEvent): Slice | undefined
   guard('The history', () => foldHistory(history, world, event));
   guard('The packet animation', () => foldFlights(model.flights, world, event, history));
   if (belongsInJournal(event)) guard('The history view', () => record(model.journal, world, event));
-  guard('Chart recording', () => model.series?.see(event, world));
+  guard('Chart recording', () => model.series.see(event, world));
   const slice = guard('The cluster view', () => foldWorld(world, event));
-  if (model.checkedUntil === undefined) guard('Invariant checking', () => model.checks?.seeOne(event));
+  if (model.checkedUntil === undefined) guard('Invariant checking', () => model.checks.seeOne(event));
   guard('The list of notices', () => model.finder.see(event));
   guard('The run summary', () => model.story.see(event));
   guard('The timeline', () => samplePhases(model.phases, world));

@@ -25,14 +25,13 @@ import { podSpec, workload } from '../../explain/headline/watched.testing.ts';
 import { kindPrefix, objectOf, PREFIX } from '../../observe/store/stored.ts';
 import { pictureAt } from './past.ts';
 import { podsInApi, podsOf } from '../../observe/model/pods.ts';
-import { withLateReaders } from './late-readers.ts';
 import { createModel, foldEvent, type Picture } from './trace-store.ts';
 import type { Target } from '../../observe/model/target.ts';
 
 const topology = parseTopology({ controlPlanes: 1, workers: 1, cloud: true });
 const machines = machinesOf(topology).hosts;
 // It has no guard, so the error of a reader fails the test.
-const model = withLateReaders(createModel());
+const model = createModel();
 const cluster = new Cluster({ topology, onTrace: (events) => events.forEach((event) => foldEvent(model, event)) });
 
 beforeAll(async () => {

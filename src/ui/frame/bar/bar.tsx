@@ -79,7 +79,7 @@ function Threads(): ReactNode {
 /** The checks are about the simulation and not about the cluster's health, so the bar shows only failures. */
 function FailedChecks(): ReactNode {
   const context = useCommandContext();
-  const broken = useTrace((state) => state.model.checks?.broken.size ?? 0);
+  const broken = useTrace((state) => state.model.checks.broken.size);
   if (broken === 0) return null;
   return (
     <button type="button" className={`${css.tool} ${css.broken}`} onClick={() => SHOW_RECORDS.invariants.act(context)}>

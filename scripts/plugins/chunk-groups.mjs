@@ -1,0 +1,73 @@
+// By default, every combination of lazy imports gets its own chunk, so a worker would start from up to 180 tiny files. This plugin groups
+// the modules that pages and workers load at startup by who uses them. It leaves all other modules to the bundler.
+
+/** index.html starts the hub first and then imports this module, so it counts as an entry of its own. */
+const PAGE = /\/src\/ui\/frame\/start\.tsx$/;
+const CLUSTER_WORKER = /\/workers\/(?!offline)[^/]+\.ts$/;
+/** These entries use almost nothing of the simulation, so they must not depend on the common chunk. */
+const LIGHT = /\/(?:index|class|embed)\.html$|\/(?:editor|yaml)-worker\.ts$/;
+/** A group joins the common chunk if that adds at most this much unneeded source code, summed over the kinds of worker. */
+const MAX_WASTED_BYTES = 150_000;
+
+export function chunkGroups() {
+  let names;
+  const group = { name: (id) => names.get(id) ?? null, includeDependenciesRecursively: false };
+  return {
+    name: 'kubarium-chunk-groups',
+    apply: 'build',
+    config: () => ({ build: { rolldownOptions: { output: { codeSplitting: { groups: [group] } } } } }),
+    buildEnd(error) {
+      if (!error) names = chunkNames(new Map([...this.getModuleIds()].map((id) => [id, this.getModuleInfo(id)])));
+    },
+  };
+}
+
+/** A module's imports have at least the same users as the module, so the groups never import each other in a cycle. */
+function groupByUsers(modules) {
+  const isEntry = (id) => modules.get(id).isEntry || PAGE.test(id);
+  const ids = [...modules.keys()].sort();
+  const entries = ids
+    .filter(isEntry)
+    .map((id) => ({ id, eager: importsOf(id, modules, false), all: importsOf(id, modules, !LIGHT.test(id)) }));
+  const groups = new Map();
+  for (const id of ids) {
+    const eagerUsers = entries.filter(({ eager }) => eager.has(id)).map((entry) => entry.id);
+    if (isEntry(id) || eagerUsers.length === 0) continue;
+    const users = entries.filter(({ all }) => all.has(id)).map((entry) => entry.id);
+    const key = `${eagerUsers} ${users}`;
+    if (!groups.has(key)) groups.set(key, { eagerUsers, rank: eagerUsers.length + users.length, ids: [] });
+    groups.get(key).ids.push(id);
+  }
+  return [...groups.values()].sort((a, b) => b.rank - a.rank);
+}
+
+function chunkNames(modules) {
+  const workers = [...modules.keys()].filter((id) => CLUSTER_WORKER.test(id));
+  const names = new Map();
+  /** The modules that the common chunk may import. */
+  const basics = new Set();
+  for (const [index, { eagerUsers, ids }] of groupByUsers(modules).entries()) {
+    const bytes = ids.reduce((sum, id) => sum + (modules.get(id).code?.length ?? 0), 0);
+    const others = workers.filter((id) => !eagerUsers.includes(id)).length;
+    const imports = ids.flatMap((id) => modules.get(id).importedIds);
+    const isBasic =
+      others < workers.length &&
+      bytes * others <= MAX_WASTED_BYTES &&
+      imports.every((id) => basics.has(id) || ids.includes(id));
+    for (const id of ids) {
+      if (isBasic) basics.add(id);
+      names.set(id, isBasic && !eagerUsers.some((user) => LIGHT.test(user)) ? 'common' : `shared${index}`);
+    }
+  }
+  return names;
+}
+
+/** The module and everything that it imports, directly or not. */
+function importsOf(start, modules, withLazy) {
+  const ids = new Set([start]);
+  for (const id of ids) {
+    const { importedIds, dynamicallyImportedIds } = modules.get(id);
+    for (const next of withLazy ? [...importedIds, ...dynamicallyImportedIds] : importedIds) ids.add(next);
+  }
+  return ids;
+}
