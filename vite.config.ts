@@ -11,6 +11,7 @@ import { chunkGroups } from './scripts/plugins/chunk-groups.mjs';
 import { kubernetesTexts } from './scripts/plugins/kubernetes-texts.mjs';
 import { lessonHeaders } from './scripts/plugins/lesson-headers.mjs';
 import { nodeGuest } from './scripts/plugins/node-guest.mjs';
+import { singleFile } from './scripts/plugins/single-file.mjs';
 import { portablePreload, workerEntries } from './scripts/plugins/worker-entries.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
 import { selectedTiers, tiersOfFile, titlePattern } from './scripts/test/tiers.ts';
@@ -19,6 +20,7 @@ import { UNIT_WORKERS } from './scripts/test/workers.ts';
 import { GatewayNames } from './src/api/protocols/page-gateway.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { gatewayPlugin } from './src/gateway/vite-gateway.ts';
+import { SINGLE_FILE } from './src/lib/carried-contents.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
@@ -51,7 +53,9 @@ function offlineFiles(): Plugin {
         const hash = createHash('sha256');
         for (const path of paths.sort()) hash.update(path.slice(dir.length)).update(await readFile(path));
         const worker = join(dir, OFFLINE);
-        const files = paths.filter((path) => path !== worker && !path.endsWith('index.html'));
+        const files = paths.filter(
+          (path) => path !== worker && !path.endsWith('index.html') && !path.endsWith(SINGLE_FILE),
+        );
         const names = files.map((path) => relative(dir, path).replaceAll('\\', '/'));
         const known = { FILES: names, BUILD: hash.digest('hex').slice(0, 12), SECRET: GatewayNames.meta };
         const head = Object.entries(known).map(([name, value]) => `const ${name}=${JSON.stringify(value)};\n`);
@@ -88,6 +92,7 @@ export default defineConfig({
     workerEntries(),
     portablePreload(),
     chunkGroups(),
+    singleFile(),
     offlineFiles(),
   ],
   // Vite's scanner does not follow `new Worker(new URL(…))`: unlisted entries would make it reload the page at first boot.

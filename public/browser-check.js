@@ -1,5 +1,14 @@
 // Tells users of an old browser why the page may fail. Such a browser may not parse the page's code, so this file uses only old syntax.
 (function () {
+  // Browsers load no modules from a disk. The single file needs none, and has this script inline.
+  if (location.protocol === 'file:' && document.currentScript.src) {
+    document.body.innerHTML =
+      '<main style="max-width:36em;margin:20vh auto;padding:1em;font:16px/1.5 sans-serif"><h1>This folder needs a web server</h1>' +
+      '<p>Browsers block its scripts when you open it from a disk. Open <a>kubarium.html</a> instead: ' +
+      'it contains the whole of Kubarium, and needs neither a server nor a network.</p></main>';
+    document.querySelector('a').href = 'kubarium.html' + location.hash;
+    return;
+  }
   // Each browser got one of these features last: Safari 17.4, Chrome 120 and Firefox 125.
   if ('checkVisibility' in document.body && window.URL && 'canParse' in URL && 'popover' in document.body) return;
   const note = document.createElement('div');

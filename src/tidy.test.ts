@@ -82,7 +82,9 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** The folders of `ui/`, from the lowest to the highest. `ui/README.md` explains them. */
 const PAGE_FOLDERS = `base stores selectors session widgets commands
   share saved-work files help glossary editor terminal drill examples palette builder follow machines apps dashboard space-time records timeline charts etcd-log
-  proof branches headline inside tour why inspector lessons homework exam class frame embed`.split(/\s+/);
+  proof branches headline inside tour why inspector lessons homework exam scorm single-file class frame embed`.split(
+  /\s+/,
+);
 
 const banned: readonly (readonly [RegExp, string])[] = [
   [/\bMath\.random\b|\bcrypto\.(randomUUID|getRandomValues|subtle)\b/, 'env.random'],

@@ -1,8 +1,8 @@
 // By default, every combination of lazy imports gets its own chunk, so a worker would start from up to 180 tiny files. This plugin groups
 // the modules that pages and workers load at startup by who uses them. It leaves all other modules to the bundler.
 
-/** index.html starts the hub first and then imports this module, so it counts as an entry of its own. */
-const PAGE = /\/src\/ui\/frame\/start\.tsx$/;
+/** index.html imports these one after the other, and each must run before the next one's code loads. So they count as entries. */
+const STAGE = /\/src\/ui\/(?:single-file\/prepare\.ts|frame\/start\.tsx)$/;
 const CLUSTER_WORKER = /\/workers\/(?!offline)[^/]+\.ts$/;
 /** These entries use almost nothing of the simulation, so they must not depend on the common chunk. */
 const LIGHT = /\/(?:index|class|embed)\.html$|\/(?:editor|yaml)-worker\.ts$/;
@@ -24,7 +24,7 @@ export function chunkGroups() {
 
 /** A module's imports have at least the same users as the module, so the groups never import each other in a cycle. */
 function groupByUsers(modules) {
-  const isEntry = (id) => modules.get(id).isEntry || PAGE.test(id);
+  const isEntry = (id) => modules.get(id).isEntry || STAGE.test(id);
   const ids = [...modules.keys()].sort();
   const entries = ids
     .filter(isEntry)
@@ -34,6 +34,7 @@ function groupByUsers(modules) {
     const eagerUsers = entries.filter(({ eager }) => eager.has(id)).map((entry) => entry.id);
     if (isEntry(id) || eagerUsers.length === 0) continue;
     const users = entries.filter(({ all }) => all.has(id)).map((entry) => entry.id);
+    if (users.length === 1 && users[0].endsWith('.html')) continue;
     const key = `${eagerUsers} ${users}`;
     if (!groups.has(key)) groups.set(key, { eagerUsers, rank: eagerUsers.length + users.length, ids: [] });
     groups.get(key).ids.push(id);

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { IMPLIED_VERSION, MINOR_VERSIONS } from '../api/releases.ts';
 import { parseServeOptions, SERVE_FLAGS } from '../gateway/serve-options.ts';
-import { parseWords, UsageError } from '../lib/node-arguments.ts';
+import { parseWords, tokenize, UsageError } from '../lib/node-arguments.ts';
 import type { Command } from './command.ts';
 import { exitWith } from './exit.ts';
 import { columnsOf } from './output.ts';
@@ -99,10 +99,18 @@ const COMMANDS: readonly Command[] = [
   },
   {
     name: 'export',
-    usage: 'DIR',
-    summary: 'Exports the page as static files for any web server.',
+    usage: 'DIR | --single-file FILE.html [--with FILE] | --scorm FILE.zip --with FILE',
+    summary:
+      'Exports the page as static files for any web server, as one HTML file that needs no server, or as a SCORM package.',
+    flags: [
+      ['--single-file FILE', 'Writes the whole of Kubarium as one HTML file.'],
+      ['--scorm FILE', 'Writes a SCORM 1.2 package that reports scores to a course platform.'],
+      ['--with FILE', 'Includes a saved run, a lesson or an assignment, and opens on it.'],
+    ],
     needsPage: true,
     async run(words, root) {
+      if (tokenize(words).some(({ kind }) => kind === 'option'))
+        return (await import('./commands/export-file.ts')).exportFile(join(root, 'dist'), words);
       const [folder = ''] = parseWords(words, { operands: ['DIR'] }).operands;
       (await import('./commands/export.ts')).exportSite(join(root, 'dist'), folder);
     },

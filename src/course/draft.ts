@@ -1,4 +1,4 @@
-import { neededChoices } from '../recording/choices.ts';
+import { neededChoices } from '../recording/needed-choices.ts';
 import { MINUTE } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
 import { LESSON_FORMAT, type Header } from './lesson.ts';

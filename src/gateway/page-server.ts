@@ -9,6 +9,7 @@ import {
 } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { SINGLE_FILE } from '../lib/carried-contents.ts';
 import { CompressedFiles, encodingFor } from './compression.ts';
 import { isolation } from './isolation.ts';
 import type { PageGateway } from './page-gateway.ts';
@@ -70,6 +71,8 @@ export function createSiteHandler(
       'content-type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
       'cache-control': hasHash ? 'public, max-age=31536000, immutable' : file === index ? 'no-store' : 'no-cache',
       ...(file === join(site, 'embed.html') ? embedHeaders : headers),
+      // The site's policy would block its inline script.
+      ...(file === join(site, SINGLE_FILE) && { 'content-disposition': 'attachment' }),
       ...(isRemote ? {} : isolation),
     };
     if (file !== index) return sendFile(request, response, file, head, compressed);
@@ -93,7 +96,8 @@ async function sendFile(
   const etag = `W/"${size}-${mtimeMs}"`;
   const head = { ...headers, etag, vary: 'accept-encoding' };
   if (request.headers['if-none-match']?.includes(etag) === true) return void response.writeHead(304, head).end();
-  const encoding = COMPRESSED_TYPES.has(extname(file)) ? undefined : encodingFor(request, ['br', 'gzip']);
+  const isCompressed = COMPRESSED_TYPES.has(extname(file)) || file.endsWith(SINGLE_FILE);
+  const encoding = isCompressed ? undefined : encodingFor(request, ['br', 'gzip']);
   if (encoding !== undefined) {
     const body = await compressed.read(file, etag, encoding);
     // Node leaves out the body for HEAD.

@@ -1,12 +1,7 @@
 import { BUILD } from '../sim/build.ts';
-import { ALIAS, OVERRULED, STREAMS, UNMATCHED, usesStreams, valuesOf } from '../sim/choices.ts';
+import { STREAMS, UNMATCHED, valuesOf } from '../sim/choices.ts';
 import type { Choices, Input, Recording } from '../sim/session.ts';
 import { idsIn, setOf, textOf, wordsOf } from './mentions.ts';
-import { parseTopology } from '../cluster/topology.ts';
-
-/** Faults, and commands that name a node, a machine's address or a pod's. */
-const MACHINES = /\bfault\b|\bcp-\d|\b10\.(?:0|244)\.\d|\bnodes?\b|\bzone\b/;
-const CONTROL_PLANE = /\bcp-\d|etcd|leader|\bzone\b|zone-outage|\b10\.0\.0\.(?:[4-9]|1[1-9])\b/;
 
 /** The choices for a session that replays the recording. A recording of another build may need trial runs first. */
 export async function choicesFor(recording: Recording): Promise<Choices | undefined> {
@@ -16,37 +11,4 @@ export async function choicesFor(recording: Recording): Promise<Choices | undefi
     choices = await (await import('./match-templates.ts')).matchTemplates(recording);
   if (choices === undefined || !valuesOf(choices, STREAMS).includes(UNMATCHED)) return choices;
   return (await import('./match-old-choices.ts')).matchOldChoices({ ...recording, choices });
-}
-
-/** The choices that the recording's inputs depend on. With them, a replay in this build has the recorded hash. */
-export function neededChoices({ choices = {}, inputs, topology }: Recording): Choices {
-  const text = inputs.map((input) => `${input.kind} ${textOf(input)}`).join('\n');
-  const words = new Set(wordsOf(text));
-  const namesMachines = MACHINES.test(text) || text.includes(parseTopology(topology).workerPrefix);
-  const namesControlPlane = CONTROL_PLANE.test(text);
-  const overruled = new Set(valuesOf(choices, OVERRULED));
-
-  const neededNames = (subject: string, suffixes: readonly string[]): readonly string[] => {
-    const prefix = subject.slice(subject.lastIndexOf('/') + 1);
-    const last = suffixes.findLastIndex((suffix) => words.has(prefix + suffix));
-    // A name is a place in its list. The names of an old run follow from nothing, and its placements refer to them.
-    if (!usesStreams(choices)) return suffixes.slice(0, last + 1);
-    return last >= 0 || (namesMachines && subject.startsWith('name pods/')) ? suffixes : [];
-  };
-
-  const needed = (subject: string, values: readonly string[]): readonly string[] => {
-    const kind = subject.split(' ', 1)[0];
-    if (kind === STREAMS || kind === OVERRULED || kind === ALIAS || overruled.has(subject)) return values;
-    if (kind === 'name') return neededNames(subject, values);
-    if (kind === 'node') return namesMachines ? values : [];
-    if (kind === 'leader' || kind === 'lease') return namesControlPlane ? values : [];
-    if (words.has(/^uid replicasets\/.*\/(\S+)/.exec(subject)?.[1] ?? subject)) return values;
-    return values.some((value) => words.has(value) || words.has(`pvc-${value}`)) ? values : [];
-  };
-
-  return Object.fromEntries(
-    Object.entries(choices)
-      .map(([subject, values]) => [subject, needed(subject, values)] as const)
-      .filter(([, values]) => values.length > 0),
-  );
 }

@@ -1,7 +1,31 @@
+let owner = '';
+
+/** Gives a course platform's student their own storage. Call it before the page's code loads. */
+export function setStorageOwner(id: string): void {
+  owner = `${encodeURIComponent(id)}@`;
+}
+
+/** Every database name and storage key must go through this function. */
+export const storageName = (name: string): string => owner + name;
+
+interface Backup {
+  get(key: string): string | undefined;
+  set(key: string, text: string): void;
+}
+
+let backup: Backup | undefined;
+
+/** Adds a copy that still has the values after the host site has cleared localStorage. */
+export function setBackup(copy: Backup): void {
+  backup = copy;
+}
+
+export const storageKey = (key: string): string => storageName(`kubarium.${key}`);
+
 /** Reads what the page kept in this browser. Storage may be missing or forbidden. */
 export function recall(key: string): string | undefined {
   try {
-    return localStorage.getItem(`kubarium.${key}`) ?? undefined;
+    return localStorage.getItem(storageKey(key)) ?? backup?.get(storageKey(key));
   } catch {
     // The caller then uses its default.
     return undefined;
@@ -11,7 +35,8 @@ export function recall(key: string): string | undefined {
 /** Keeps a text in this browser. Without storage it lasts as long as the page. */
 export function remember(key: string, text: string): void {
   try {
-    localStorage.setItem(`kubarium.${key}`, text);
+    localStorage.setItem(storageKey(key), text);
+    backup?.set(storageKey(key), text);
   } catch {
     // The page works without it.
   }

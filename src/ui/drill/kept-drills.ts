@@ -1,13 +1,13 @@
 // The browser keeps the last manifests, and each tab keeps its results over a reload.
 import { BUILD } from '../../sim/build.ts';
-import { recall, remember } from '../base/remembered.ts';
+import { recall, remember, storageName } from '../base/remembered.ts';
 import { cancelDrill, isSameInput } from './drill-actions.ts';
 import { KEPT_DRILLS_FORMAT, parseKeptDrills, type KeptDrill } from './stored-manifests.ts';
 import { useDrill, type DrillState, type DrillWork } from './drill-store.ts';
 import { fromTabJson, toTabJson } from './tab-json.ts';
 
 const KEY = 'drills';
-const TAB_KEY = 'kubarium.drill';
+const TAB_KEY = storageName('kubarium.drill');
 const MAX_KEPT_DRILLS = 10;
 /** Lessons and homework share this storage, which holds about five million characters. */
 const MAX_KEPT_CHARACTERS = 1_500_000;

@@ -4,6 +4,7 @@ import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
+import { linkWith } from '../base/single-file.ts';
 import { saveDrillFiles } from './drill-files.ts';
 import { filesWithSecrets, sealDrill } from './stored-manifests.ts';
 import css from './drill.module.css';
@@ -12,7 +13,7 @@ import { fewNames } from './words.ts';
 
 export function ShareSheet({ input, close }: { readonly input: DrillInput; readonly close: () => void }): ReactNode {
   const sealed = useMemo(() => sealDrill(input), [input]);
-  const link = sealed && new URL(`./#drill=${sealed}`, location.href).href;
+  const link = sealed && linkWith(`drill=${sealed}`, './');
   const secrets = filesWithSecrets({ ...input.files, '--set': input.helm?.set?.join() ?? '' });
   const [click, setClick] = useState<object>();
   return (

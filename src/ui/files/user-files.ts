@@ -12,6 +12,7 @@ import { closeDialog, download } from '../widgets/modal.tsx';
 import { installCommand } from './install-command.ts';
 
 export { downloadFiles, ownFiles } from '../saved-work/saved-work.tsx';
+import { contentsOf, isSingleFile } from '../../lib/carried-contents.ts';
 
 /** Each file becomes an input of the run, so recordings and links contain it. */
 const MAX_FILES = 1_000;
@@ -30,6 +31,7 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
   const [only] =
     files.length === 1 && megabytesOf(files) <= MAX_RECORDING_MB ? files.filter(([path]) => !path.includes('/')) : [];
   const text = only === undefined ? '' : await textOf(only[1]);
+  if (isSingleFile(text)) return (await import('../single-file/open-contents.ts')).openContents(page, contentsOf(text));
   if (/^\s*\{/.test(text) && /"format"\s*:\s*"kubarium-assignment\//.test(text))
     return (await import('../homework/open-assignment.ts')).openAssignment(page, text);
   if (text.trimStart().startsWith('{') && /"format"\s*:\s*"kubarium\//.test(text))

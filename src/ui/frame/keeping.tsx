@@ -30,6 +30,7 @@ import { keepForOffline, useOffline } from '../saved-work/offline.ts';
 import { askToPersist, PersistenceCard, watchWork } from '../saved-work/persistence.tsx';
 import { continueRun, SavedRunsDialog } from '../files/saved-runs-dialog.tsx';
 import { downloadFiles, RunSummary } from '../saved-work/saved-work.tsx';
+import { singleFile } from '../base/single-file.ts';
 import { BootCard } from './boot-card.tsx';
 
 const CourseDialog = late(async () => (await import('../lessons/course-dialog.tsx')).CourseDialog);
@@ -52,7 +53,7 @@ export function Keeping(): ReactNode {
   useEffect(() => watchWork(), []);
   const started = useStore(page.state, (state) => state.started);
   // The copy needs the processor, so it waits for the boot.
-  useEffect(() => void started?.ready.then(keepForOffline), [started]);
+  useEffect(() => void (singleFile ?? started?.ready.then(keepForOffline)), [started]);
   const dialog = useView((view) => view.dialog);
   // The editor stores the draft of a lesson.
   useEffect(() => void (dialog === 'lesson-editor' && askToPersist()), [dialog]);

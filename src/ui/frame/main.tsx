@@ -2,11 +2,17 @@ import type { Session } from '../../sim/session.ts';
 import { connectHub, workersSupported } from '../session/connect.ts';
 import { loadAgain } from '../session/load-again.ts';
 import type { Page } from '../session/page.ts';
+import { singleFile } from '../base/single-file.ts';
 
 // The hub starts while the page's own code loads. Later, React would keep this thread busy.
 const hub = workersSupported() ? connectHub(async (failure) => (await opening).fail(failure)) : undefined;
 
-const opening: Promise<Page> = import('./start.tsx').then(
+async function loadPage() {
+  if (singleFile) await (await import('../single-file/prepare.ts')).prepareStorage(singleFile);
+  return import('./start.tsx');
+}
+
+const opening: Promise<Page> = loadPage().then(
   ({ startPage }) => startPage(hub),
   (error: unknown) => {
     if (loadAgain()) return new Promise<never>(() => undefined);

@@ -20,6 +20,7 @@ import { renderPage } from '../widgets/render-page.tsx';
 import { downloadRun, saveRun } from '../saved-work/rescue.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { startTheme } from '../base/theme.ts';
+import { singleFile } from '../base/single-file.ts';
 
 /** Shows the page at once and lets the cluster boot behind it. */
 export function startPage(hub: Hub | undefined): Page {
@@ -84,7 +85,12 @@ function MemoryNotice({ isOwnRun }: { readonly isOwnRun: boolean }): ReactNode {
 function followAddress(page: Page): void {
   const open = (): Promise<void> => openAddress(page);
   const role = document.querySelector('meta[name="kubarium-class"]')?.getAttribute('content');
-  if (!role) void open();
+  const contents = singleFile?.contents;
+  if (contents)
+    void import('../single-file/open-contents.ts').then(({ startWithContents }) =>
+      startWithContents(page, contents, open),
+    );
+  else if (!role) void open();
   // Without the class's code, the page works alone.
   else void import('../class/start-class.tsx').then(({ startClass }) => startClass(page, role, open), open);
   addEventListener('hashchange', ({ oldURL }) => {

@@ -1,8 +1,10 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import LICENSE from '/LICENSE?raw';
 import appCss from '../widgets/app.module.css';
-import { closeDialog, Modal } from '../widgets/modal.tsx';
+import { closeDialog, download, Modal } from '../widgets/modal.tsx';
 import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import { useRun } from '../session/use-run.ts';
+import { singleFile } from '../base/single-file.ts';
 import css from './help.module.css';
 import { CHANGELOG, PAGES, pictureOf, placeOf, SECTIONS, type Place } from './pages.ts';
 
@@ -48,6 +50,9 @@ export function HelpDialog(): ReactNode {
         <button type="button" className={appCss.button} onClick={() => run.view.getState().set({ dialog: 'lessons' })}>
           Take the course
         </button>
+        <button type="button" className={appCss.button} onClick={() => void saveLicenses()}>
+          Save the licences
+        </button>
         {place !== undefined && (
           <button type="button" className={appCss.button} onClick={() => setPlaces(places.slice(0, -1))}>
             Back
@@ -59,6 +64,12 @@ export function HelpDialog(): ReactNode {
       </div>
     </Modal>
   );
+}
+
+async function saveLicenses(): Promise<void> {
+  const read = singleFile?.read ?? (async (path) => (await fetch(path)).text());
+  const others = await Promise.all(['fonts/LICENSE.txt', 'licenses.txt'].map(read));
+  download('licenses.txt', ['# Kubarium', LICENSE, '# Fonts', ...others].join('\n\n'), 'text/plain');
 }
 
 /** The heading also takes the focus, because the link that had it is gone. */

@@ -12,6 +12,7 @@ import {
 import type { Assignment } from '../../course/homework/assignment.ts';
 import { sum } from '../../course/homework/points.ts';
 import { DEFAULT_COSTS, DEFAULT_POINTS, roundPoints, type Scoring } from '../../course/homework/scoring.ts';
+import { scormPackage } from '../../course/homework/scorm-package.ts';
 import { startingVersion } from '../../course/kubernetes-version.ts';
 import { must } from '../../lib/assert.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
@@ -24,6 +25,7 @@ import { useRun } from '../session/use-run.ts';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { ExportButton, loadSingleFile, saveSingleFile } from '../share/export-button.tsx';
 import { Choices, idOf, NumberField, SelectField, type Choice, type Picks } from './assignment-fields.tsx';
 import css from './homework.module.css';
 import { linkOf } from './open-assignment.ts';
@@ -190,6 +192,10 @@ function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
       </button>
     );
   };
+  const saveHtml = (): Promise<void> =>
+    saveSingleFile(slugOf(title), { kind: 'assignment', text: assignmentText(parseAssignment(text)) });
+  const saveScorm = async (): Promise<void> =>
+    download(`${slugOf(title)}.zip`, scormPackage(await loadSingleFile(), parseAssignment(text)), 'application/zip');
   const url = link?.text === text ? link.url : '';
   return (
     <>
@@ -201,6 +207,14 @@ function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
         {url.length > MAX_LINK_LENGTH && ' The link is long, so email or chat apps may truncate it. A file is safer.'}
       </p>
       {link?.text === text && <CopiedText name="link to this assignment" text={url} click={link} />}
+      <div className={`${app.row} ${css.exports}`}>
+        <small>
+          These include Kubarium itself. With SCORM, each student's browser reports its own score, which no replay
+          verifies.
+        </small>
+        <ExportButton label="Save as HTML" disabled={items.length === 0} save={saveHtml} />
+        <ExportButton label="Save as SCORM" disabled={items.length === 0} save={saveScorm} />
+      </div>
       <div className={`${app.row} ${css.tools}`}>
         {children}
         <i className={css.first} />

@@ -20,9 +20,10 @@ import type { Page } from '../session/page.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { addWork, dated, keyOf, readHomework, useHomework, type HandIn, type Work } from './student-work.ts';
 import { progressOf, type Progress } from '../../course/progress.ts';
+import { linkWith } from '../base/single-file.ts';
 
 export const linkOf = (assignment: Assignment): string =>
-  new URL(`#assignment=${seal(JSON.stringify(assignmentJson(assignment)))}`, location.href).href;
+  linkWith(`assignment=${seal(JSON.stringify(assignmentJson(assignment)))}`);
 
 /** Throws HomeworkError. */
 export async function openAssignment(page: Page, text: string): Promise<void> {

@@ -6,6 +6,7 @@ import * as file from '../../course/homework/hand-in.ts';
 import { isObject } from '../../lib/json.ts';
 import { BUILD } from '../../sim/build.ts';
 import { messageOf } from '../session/messages.ts';
+import { storageName } from '../base/remembered.ts';
 
 const STORE = 'hand-ins';
 
@@ -84,7 +85,8 @@ export function withoutOutdated(opened: HandIn, stored: HandIn | undefined): Han
   return dated({ ...opened, works });
 }
 
-const database = () => openDB('kubarium-homework', 1, { upgrade: (made) => void made.createObjectStore(STORE) });
+const database = () =>
+  openDB(storageName('kubarium-homework'), 1, { upgrade: (made) => void made.createObjectStore(STORE) });
 
 function remember(handIn: HandIn): void {
   useHomework.setState(({ all }) => ({ all: new Map(all).set(keyOf(handIn), handIn) }));

@@ -10,6 +10,8 @@ import { PAGES } from '../help/pages.ts';
 import type { Run } from '../session/run.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import { CopiedText } from '../share/copied-text.tsx';
+import { linkWith } from '../base/single-file.ts';
+import { ExportButton, saveSingleFile } from '../share/export-button.tsx';
 import { fragmentOf } from './address.ts';
 import css from './dialogs.module.css';
 import { keepDraft, readDraft } from './draft.ts';
@@ -163,7 +165,7 @@ function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
       .match(/[\p{L}\p{N}]+/gu)
       ?.join('-') ?? 'lesson';
   const share = (): void => {
-    const url = new URL(`#${fragmentOf({ text })}`, location.href).href;
+    const url = linkWith(fragmentOf({ text }));
     setLink({ text, url });
     if (url.length > MAX_LINK_LENGTH) tell('The link is long, so email or chat apps may truncate it. A file is safer.');
   };
@@ -179,6 +181,11 @@ function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
   return (
     <>
       {button('Save as a file', () => download(`${name}.md`, text, 'text/markdown'), true, css.last)}
+      <ExportButton
+        label="Save as HTML"
+        disabled={title === undefined}
+        save={() => saveSingleFile(name, { kind: 'lesson', text })}
+      />
       {button('Copy a link', share)}
       {button(isRunning ? 'Stop the check' : 'Check', () => startCheck(isRunning ? undefined : text))}
       {button('Preview', preview, undefined, app.main)}

@@ -6,9 +6,10 @@ import type { Start } from '../../course/judge.ts';
 import type { Guess } from '../../course/lesson.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';
+import { storageName } from '../base/remembered.ts';
 
 const FORMAT = 'kubarium-lesson-place/1';
-const KEY = 'kubarium.lesson';
+const KEY = storageName('kubarium.lesson');
 
 /** By the name of the prediction. Null: the learner has skipped the question. */
 export type Guesses = ReadonlyMap<string, Guess | null>;

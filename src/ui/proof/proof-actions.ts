@@ -12,6 +12,7 @@ import { reportOf } from '../../explain/proof/report.ts';
 import { sheetOf } from '../../explain/charts/sheet.ts';
 import { choiceOf } from '../../observe/series/choice.ts';
 import { subjectOf, usualSubject } from '../../observe/series/subjects.ts';
+import { linkWith } from '../base/single-file.ts';
 
 /** The width of a chart in a report, in characters. */
 const REPORT_STEPS = 40;
@@ -43,7 +44,7 @@ export async function copyReport(
     steps: REPORT_STEPS,
   });
   const recording = run.work.recording();
-  const link = recording === undefined ? location.href : linkTo({ ...recording, moment: proof.at });
+  const link = recording === undefined ? linkWith(location.hash.slice(1)) : linkTo({ ...recording, moment: proof.at });
   const text = reportOf({ proof, steps, notices: notices.items, visits, link, charts });
   return {
     text,

@@ -1,6 +1,8 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { create } from 'zustand';
 import type { Recording } from '../../sim/session.ts';
+import { storageName } from '../base/remembered.ts';
+import { singleFile } from '../base/single-file.ts';
 import { recordingOfAll } from './branches/branch.ts';
 import { branchesOf, type BranchesState } from './branches/branches.ts';
 import { messageOf } from './messages.ts';
@@ -13,7 +15,7 @@ import { deleteOldRuns, listSavedRuns, retireRun, storeRun, unsaved } from './sa
 const AFTER_CHANGE = 300;
 const WHILE_RUNNING = 5_000;
 /** The key of this tab's last autosave in sessionStorage, which outlasts a reload. */
-const OWN_RUN = 'kubarium.run';
+const OWN_RUN = storageName('kubarium.run');
 
 export interface AutosaveState {
   /** The run that the page offers to continue. */
@@ -73,7 +75,7 @@ async function findOffer(): Promise<void> {
   // A lesson continues by itself.
   if (/[#&](?:lesson(?:-text)?=[^&]|build\b)/.test(location.hash)) return;
   const own = ownRun();
-  const isLink = /[#&](?:r|run|example)=/.test(location.hash);
+  const isLink = /[#&](?:r|run|example)=/.test(location.hash) || Boolean(singleFile?.contents);
   const runs = await listSavedRuns();
   const last = runs.find(({ id }) => id === own) ?? (isLink ? undefined : runs[0]);
   if (last?.isClosed === false && last.id !== useAutosave.getState().id) useAutosave.setState({ offer: last });

@@ -1,5 +1,6 @@
 // The IndexedDB database of the autosaves. class.html reads it too, so this file knows no recordings.
 import { openDB, type IDBPDatabase } from 'idb';
+import { storageName } from '../base/remembered.ts';
 
 export const RUNS = 'runs';
 export const BY_TIME = 'savedAt';
@@ -10,7 +11,7 @@ let opening: Promise<Database> | undefined;
 /** After an error, the next call connects again, because browsers close the connection when the user clears the storage. */
 export async function withDatabase<T>(action: (database: Database) => Promise<T>): Promise<T> {
   try {
-    opening ??= openDB('kubarium', 1, {
+    opening ??= openDB(storageName('kubarium'), 1, {
       upgrade: (database) => void database.createObjectStore(RUNS, { keyPath: 'id' }).createIndex(BY_TIME, BY_TIME),
       // A newer version in another tab wants to upgrade the database.
       blocking: disconnect,

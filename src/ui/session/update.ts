@@ -1,5 +1,6 @@
 // Publishing a release removes the previous one's chunks from the server, so a tab that is still open can no longer load them.
 import { create } from 'zustand';
+import { singleFile } from '../base/single-file.ts';
 
 /** `none`: the server has this tab's version, cannot be reached, or has not been asked. */
 export const useUpdate = create<'none' | 'checking' | 'available'>()(() => 'none');
@@ -8,7 +9,7 @@ const CHECK_TIMEOUT_MS = 10_000;
 
 /** Asks the server whether it has another version. Call it after a failure that a missing chunk could explain. */
 export async function checkForUpdate(): Promise<void> {
-  if (useUpdate.getState() === 'checking') return;
+  if (singleFile || useUpdate.getState() === 'checking') return;
   useUpdate.setState('checking', true);
   // Without a response, the message about the original failure stands: it asks the user to check the connection.
   const published = await fetchPublishedPage().then(entryScript, () => undefined);

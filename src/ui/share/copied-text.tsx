@@ -21,7 +21,11 @@ export function CopiedText({ name, text, click }: Props): ReactNode {
   return (
     <div className={css.field}>
       <input readOnly aria-label={name} value={text} onFocus={(event) => event.target.select()} />
-      <p role="status">{copied === click ? 'Copied.' : 'Copy it from this field.'}</p>
+      <p role="status">
+        {copied === click ? 'Copied.' : 'Copy it from this field.'}
+        {text.startsWith('#') &&
+          ' Your file has no public address, so others add this to the end of their own Kubarium address.'}
+      </p>
     </div>
   );
 }

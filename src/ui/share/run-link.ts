@@ -1,6 +1,6 @@
 // Recordings in links. docs/design/links.md describes the text inside `#r=`.
 import { parseInput } from '../../cli/terminal/messages.ts';
-import { neededChoices } from '../../recording/choices.ts';
+import { neededChoices } from '../../recording/needed-choices.ts';
 import { parseRecording, RecordingError } from '../../recording/recording.ts';
 import { STORY_NOTICES } from '../../observe/story/compare.ts';
 import { decodeBytesBase64Url } from '../../lib/base64.ts';
@@ -8,6 +8,7 @@ import { isObject } from '../../lib/json.ts';
 import { inflate, LinkError, seal, unseal } from '../../lib/sealed-text.ts';
 import type { Input, Recording, Story } from '../../sim/session.ts';
 import { inputs } from '../session/inputs.ts';
+import { linkWith } from '../base/single-file.ts';
 import { BARE_LINK_DICTIONARY, LINK_DICTIONARY } from './link-dictionary.ts';
 
 export const MAX_LINK_BYTES = 20_000_000;
@@ -20,9 +21,7 @@ const TERMINAL = 'laptop/terminal';
 
 /** The address of this page with a recording. `file`: another page of this site. */
 export function linkTo(recording: Recording, file?: string): string {
-  const url = new URL(file ?? location.href, location.href);
-  url.hash = runFragment(recording);
-  return url.href;
+  return linkWith(runFragment(recording), file);
 }
 
 /** `r=build.data.check`. It holds only the shown branch, and only the choices that its inputs depend on. */

@@ -10,7 +10,9 @@ import { branchesOf } from '../session/branches/branches.ts';
 import { usePage, useRun, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { targetName } from '../../observe/model/target.ts';
+import { dataOf } from '../../lib/carried-contents.ts';
 import { CopiedText } from './copied-text.tsx';
+import { ExportButton, saveSingleFile } from './export-button.tsx';
 import { offerLink, sharedRecording } from './offer.ts';
 import { MAX_RECORDING_MB, openShared } from './open-shared.ts';
 import css from './share.module.css';
@@ -31,12 +33,9 @@ export function ShareDialog(): ReactNode {
       complain(run, error);
     }
   };
-  const save = (recording: Recording): void =>
-    download(
-      FILE,
-      JSON.stringify(recordingOfAll(branchesOf(page).state.getState(), recording), null, 1),
-      'application/json',
-    );
+  const textOf = (recording: Recording): string =>
+    JSON.stringify(recordingOfAll(branchesOf(page).state.getState(), recording), null, 1);
+  const save = (recording: Recording): void => download(FILE, textOf(recording), 'application/json');
   const reason = offer !== undefined && 'reason' in offer ? offer.reason : undefined;
   return (
     <Modal title="This run">
@@ -78,6 +77,16 @@ export function ShareDialog(): ReactNode {
             {reason}
           </p>
         )}
+        <p className={css.part}>
+          To hand out Kubarium itself, save it as one HTML file that works without a server or a network.
+        </p>
+        <div className={css.buttons}>
+          <ExportButton
+            label="Save Kubarium with this run"
+            save={() => saveSingleFile('kubarium-run', { kind: 'run', text: textOf(sharedRecording(run, title)) })}
+          />
+          <ExportButton label="Save Kubarium alone" save={() => saveSingleFile('kubarium')} />
+        </div>
         <Slides title={title} />
         <div className={`${css.buttons} ${css.part}`}>
           <OpenFile />
@@ -109,7 +118,7 @@ function OpenFile(): ReactNode {
   const load = async (file: File): Promise<void> => {
     run.view.getState().set({ toast: undefined });
     if (file.size > MAX_RECORDING_MB * 1_000_000) throw new Error(`The file is larger than ${MAX_RECORDING_MB} MB.`);
-    const recording = parseRecording(decodeText(new Uint8Array(await file.arrayBuffer())));
+    const recording = parseRecording(dataOf(decodeText(new Uint8Array(await file.arrayBuffer()))));
     closeDialog(run);
     await openShared(page, recording);
   };
@@ -118,7 +127,7 @@ function OpenFile(): ReactNode {
       Open a file
       <input
         type="file"
-        accept=".json,application/json"
+        accept=".json,.html,application/json"
         className="visually-hidden"
         onChange={(event) => {
           const file = event.target.files?.[0];

@@ -3,6 +3,7 @@ import app from '../widgets/app.module.css';
 import { complain, download } from '../widgets/modal.tsx';
 import { EMBED_VIEWS, isEmbedView, type EmbedView } from './embed-views.ts';
 import { useRun } from '../session/use-run.ts';
+import { singleFile } from '../base/single-file.ts';
 import { CopiedText } from './copied-text.tsx';
 import { iframeText, needsItsKeys } from './iframe-text.ts';
 import { pictureOf } from './map-picture.ts';
@@ -15,6 +16,8 @@ export function Slides({ title }: { readonly title: string }): ReactNode {
   const [view, setView] = useState<EmbedView>(run.view.getState().mode === 'apps' ? 'apps' : 'map');
   const [made, setMade] = useState<{ text: string; view: EmbedView; title: string; hasKeys: boolean }>();
   const copy = async (): Promise<void> => {
+    if (singleFile)
+      throw new Error('An iframe needs Kubarium on a web server. Save the run as HTML, or save a picture.');
     const recording = sharedRecording(run, title);
     setMade({ text: iframeText(recording, view), view, title, hasKeys: needsItsKeys(recording) });
   };

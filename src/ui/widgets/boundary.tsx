@@ -3,6 +3,7 @@ import { createStore } from 'zustand';
 import { messageOf } from '../session/messages.ts';
 import { isLoadError, reportProblem } from '../session/problems.ts';
 import { checkForUpdate, useUpdate } from '../session/update.ts';
+import { singleFile } from '../base/single-file.ts';
 import { Notices } from './notice-area.tsx';
 import css from './boundary.module.css';
 
@@ -163,8 +164,8 @@ export function ReloadButton({ className }: { readonly className?: string }): Re
   const reload = async (): Promise<void> => {
     let problem = "The server isn't responding, so the page wasn't reloaded. Try again when you are online.";
     try {
-      const { ok, status } = await fetch(location.href, { cache: 'no-store' });
-      if (!ok) throw new Error(`HTTP ${status}`);
+      const response = singleFile ? undefined : await fetch(location.href, { cache: 'no-store' });
+      if (response?.ok === false) throw new Error(`HTTP ${response.status}`);
       problem = 'Your work could not be saved. Download the run, and then reload the page yourself.';
       await save?.();
       location.reload();

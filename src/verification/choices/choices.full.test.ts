@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { neededChoices } from '../../recording/choices.ts';
+import { neededChoices } from '../../recording/needed-choices.ts';
 import { Cluster, DEFAULT_EPOCH, holderOf, podsOf } from '../../cluster/cluster.ts';
 import { defaultTopology, topologyJson } from '../../cluster/topology.ts';
 import { SECOND } from '../../sim/env.ts';

@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { choicesFor, neededChoices } from '../../recording/choices.ts';
+import { choicesFor } from '../../recording/choices.ts';
+import { neededChoices } from '../../recording/needed-choices.ts';
 import { Cluster, isReady, podsOf, readyNodes } from '../../cluster/cluster.ts';
 import { NoticeFinder } from '../../observe/notices/finder.ts';
 import { parseRecording } from '../../recording/recording.ts';

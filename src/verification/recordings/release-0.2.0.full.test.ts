@@ -1,7 +1,8 @@
 // The page of version 0.2.0 saved these files. The run names a pod of each of two revisions, a container and a pod of CoreDNS.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { choicesFor, neededChoices } from '../../recording/choices.ts';
+import { choicesFor } from '../../recording/choices.ts';
+import { neededChoices } from '../../recording/needed-choices.ts';
 import { programs } from '../../cluster/programs.ts';
 import { parseRecording } from '../../recording/recording.ts';
 import { replayRecording } from '../../recording/replay.ts';

@@ -6,6 +6,7 @@ import { JOURNEYS, startFollowing } from '../../follow/open.ts';
 import { useGuide } from '../../stores/guide.ts';
 import { optionsOf } from '../../session/options.ts';
 import { ask } from '../../widgets/panes/ask.ts';
+import { singleFile } from '../../base/single-file.ts';
 
 /** The words in the bar. */
 export const BAR_COMMANDS: readonly Command[] = [
@@ -29,6 +30,22 @@ const EMPTY_CLUSTER: Command = {
   },
 };
 
+export const FULL_SCREEN: Command = {
+  name: 'Enter or leave full screen',
+  label: 'Full screen',
+  applies: () => document.fullscreenEnabled,
+  act: () =>
+    void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
+};
+
+const contents = singleFile?.contents ?? '';
+const REOPEN: Command = {
+  name: "Reopen this file's contents",
+  applies: () => contents !== '',
+  act: ({ page }) =>
+    void import('../../single-file/open-contents.ts').then(({ openOwnContents }) => openOwnContents(page, contents)),
+};
+
 /** The groups of the bar's menu. */
 export const MENU_COMMANDS: readonly (readonly Command[])[] = [
   [
@@ -46,8 +63,8 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
       act: ({ page }) => void import('../../drill/open-drill.ts').then(({ openDrill }) => openDrill(page)),
     },
   ],
-  [opens('Saved runs', 'saved'), opens('Branches', 'branches'), opens('Grade homework', 'grades')],
-  [opens('New cluster', 'reset'), EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads')],
+  [REOPEN, opens('Saved runs', 'saved'), opens('Branches', 'branches'), opens('Grade homework', 'grades')],
+  [opens('New cluster', 'reset'), EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads'), FULL_SCREEN],
 ];
 
 export const THEME: Command = {

@@ -8,7 +8,7 @@ import { useRelease } from '../../session/use-release.ts';
 import { useRunState, useTrace } from '../../session/use-run.ts';
 import { useIsPhone } from '../../widgets/panes/phone.ts';
 import { FILES, SHOW_RECORDS } from '../dock/dock-commands.ts';
-import { BAR_COMMANDS, CONNECT, MENU_COMMANDS, themeCommand } from './bar-commands.ts';
+import { BAR_COMMANDS, CONNECT, FULL_SCREEN, MENU_COMMANDS, themeCommand } from './bar-commands.ts';
 import css from './bar.module.css';
 import { LayoutSwitch } from './switches.tsx';
 import { Transport } from './transport.tsx';
@@ -38,6 +38,9 @@ export function Bar(): ReactNode {
         <div id="bar-tools" className={css.branches} />
         {!isPhone &&
           BAR_COMMANDS.map((command) => <CommandButton key={command.name} command={command} className={css.word} />)}
+        {window !== top && document.fullscreenEnabled && (
+          <CommandButton command={{ ...FULL_SCREEN, icon: 'expand' }} isIcon className={css.tool} />
+        )}
         <CommandMenu label="Menu" groups={[isPhone ? BAR_COMMANDS : [], ask, [FILES], ...others, [theme]]} />
       </div>
     </header>

@@ -1,0 +1,72 @@
+// The single file's inline script. It unpacks the archive that follows it in the HTML, and starts the page.
+// scripts/plugins/single-file.mjs writes that archive.
+import { must } from '../../lib/assert.ts';
+import { CONTENTS_ID } from '../../lib/carried-contents.ts';
+import type { PageFile } from '../base/single-file.ts';
+import { createRuntime, startWorker, type Archive } from './runtime.ts';
+
+interface Index {
+  readonly ranges: readonly (readonly [string, readonly [number, number]])[];
+  readonly entry: string;
+  /** The HTML before the archive. Reading it from the document would include whatever extensions have added. */
+  readonly head: string;
+}
+
+const LENGTH_BYTES = 4;
+
+function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
+  const binary = atob(text);
+  const bytes = new Uint8Array(binary.length);
+  for (let i = 0; i < binary.length; i++) bytes[i] = binary.charCodeAt(i);
+  return bytes;
+}
+
+async function unpack(parts: readonly Element[]): Promise<Index & Pick<Archive, 'data'>> {
+  const packed = new ReadableStream<BufferSource>({
+    start(stream) {
+      for (const part of parts) stream.enqueue(decodeBase64(part.textContent));
+      stream.close();
+    },
+  });
+  const bytes = await new Response(packed.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
+  const length = new DataView(bytes).getUint32(0);
+  const index = JSON.parse(new TextDecoder().decode(new Uint8Array(bytes, LENGTH_BYTES, length))) as Index;
+  return { ...index, data: new Blob([new Uint8Array(bytes, LENGTH_BYTES + length)]) };
+}
+
+/** Shows the download's progress until the whole archive has arrived. */
+async function receiveParts(): Promise<Element[]> {
+  const parts = document.getElementsByClassName('archive');
+  const progress = must(document.querySelector('progress'));
+  const observer = new MutationObserver(() => (progress.value = parts.length));
+  observer.observe(document.body, { childList: true });
+  // Unlike DOMContentLoaded, this event also fires when the download is interrupted.
+  await new Promise((resolve) => document.addEventListener('readystatechange', resolve));
+  observer.disconnect();
+  return [...parts];
+}
+
+async function startPage(loader: string): Promise<void> {
+  const status = must(document.querySelector('#root p'));
+  status.textContent = 'Loading the cluster';
+  let problem = 'This file is incomplete or damaged. Download it again.';
+  try {
+    const parts = await receiveParts();
+    const { ranges, data, entry, head } = await unpack(parts);
+    const kubariumFile: PageFile = {
+      ...createRuntime({ data, ranges: new Map(ranges), loader }),
+      source: new Blob([head, ...parts.map((part) => part.outerHTML)]),
+      contents: document.getElementById(CONTENTS_ID)?.textContent ?? '',
+    };
+    for (const part of parts) part.remove();
+    Object.assign(globalThis, { kubariumFile });
+    problem = "Kubarium couldn't start here. Download the file and open it in a recent browser.";
+    await kubariumFile.import(entry);
+  } catch (error) {
+    status.textContent = problem;
+    throw error;
+  }
+}
+
+if (typeof document !== 'undefined') void startPage(must(document.currentScript).textContent);
+else addEventListener('message', ({ data }) => void startWorker(data).catch(reportError), { once: true });
