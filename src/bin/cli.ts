@@ -88,7 +88,10 @@ const COMMANDS: readonly Command[] = [
     flags: [
       ['--csv FILE', 'Saves the results as CSV.'],
       ['--json', 'Prints the results as JSON.'],
-      ['--gradebook FILE', 'Fills in the points, and writes NAME-graded.csv next to NAME.csv.'],
+      [
+        '--gradebook FILE',
+        'Fills in the points, and writes NAME-graded.csv next to NAME.csv. In Moodle, enable "Offline grading worksheet" first.',
+      ],
       ['--column NAME', "The Canvas assignment's title or ID. Defaults to your assignment's title."],
       ['--overwrite', 'Replaces grades that the gradebook already has.'],
     ],

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { csvOf } from '../../course/homework/csv.ts';
+import { ENABLE_WORKSHEET } from '../../course/homework/lms/roster.ts';
 import type { Report } from '../../course/homework/report.ts';
 import type { Picked } from '../files/user-files.ts';
 import { useRun } from '../session/use-run.ts';
@@ -24,7 +25,7 @@ export function GradeDialog(): ReactNode {
           ? 'Drop your assignment file and the submissions (or a ZIP of them) here. Kubarium grades each run by replaying it. The files stay on this computer.'
           : "Click a result to open the student's run. Hints, Show me and answers are self-reported."}
         {gradebooks === undefined &&
-          " Add Moodle's grading worksheet or Canvas's gradebook export to get it back with the points filled in."}
+          ` Add Moodle's grading worksheet or Canvas's gradebook export to get it back with the points filled in. ${ENABLE_WORKSHEET}`}
       </p>
       {report !== undefined && <Progress report={report} isBusy={isBusy} resume={() => grade([])} />}
       <div className={css.results}>

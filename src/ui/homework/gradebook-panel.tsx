@@ -77,7 +77,7 @@ export function GradebookPanel({ file, report }: Props): ReactNode {
           </>
         )}
       </div>
-      <small>{filled?.importAdvice}</small>
+      {filled && <p>{filled.importAdvice}</p>}
     </section>
   );
 }

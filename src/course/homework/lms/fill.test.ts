@@ -33,7 +33,14 @@ async function grade(files: Record<string, string>): Promise<Report> {
   return book.report();
 }
 
-/** In `template`, `<7.2>` is an empty cell that must get 7.2. All other bytes must stay. */
+/** Moodle gets the whole template back. Canvas gets its header and filled rows, without the other columns of `canvas`. */
+function expectedFile(template: string): string {
+  const filledRows = template.split(/(?<=\n)/).filter((line, i) => i === 0 || line.includes('<'));
+  const forCanvas = filledRows.join('').replace(/,(?:Week 10 \(8\)|Current Score \(2026\)|4\.50|90\.00)/g, '');
+  return (template.includes('Points Possible') ? forCanvas.replace('" ,', '",') : template).replace(/[<>]/g, '');
+}
+
+/** In `template`, `<7.2>` is an empty cell that must get 7.2. */
 function roundTrip(
   template: string,
   report: Report,
@@ -41,7 +48,7 @@ function roundTrip(
   encode = (text: string) => Buffer.from(text),
 ) {
   const result = fillGradebook(encode(template.replace(/<.*?>/g, '')), report, options);
-  expect(Buffer.from(result.bytes).toString('latin1')).toBe(encode(template.replace(/[<>]/g, '')).toString('latin1'));
+  expect(Buffer.from(result.bytes).toString('latin1')).toBe(encode(expectedFile(template)).toString('latin1'));
   return result;
 }
 
@@ -118,7 +125,7 @@ describe.each([
     const report = await grade({ a: submission('Student Ä'), b: submission('Student D') });
     expect(roundTrip(sheet('0', '', '', 'EX'), report).skipped).toHaveLength(2);
     const { bytes } = fillGradebook(Buffer.from(sheet('0', '', '', 'EX')), report, { overwrite: true });
-    expect(Buffer.from(bytes).toString()).toBe(sheet(alone.slice(1, -1), '', '', 'EX'));
+    expect(Buffer.from(bytes).toString()).toBe(expectedFile(sheet(alone, '', '', 'EX')));
   });
 });
 
@@ -137,6 +144,22 @@ describe('the layout and encoding', async () => {
     roundTrip('Student,ID,Week 1 (9)\nPoints Possible,,"10,00"\r\n"Ä, Student" ,1,<"7,2">\r\n', report);
     for (const [letter, bytes] of Object.entries({ Š: '\x8a', Ł: '\xa3', Ж: '\xc6', 表: '\x95\x5c' }))
       roundTrip(german.replace('Ä', bytes), await grade({ a: submission(`Student ${letter}`, HINT) }), {}, latin1);
+  });
+
+  it('gives Canvas no cell that could undo a change made since the export', () => {
+    const identity = '\ufeffStudent;ID;SIS User ID;SIS Login ID;Integration ID;Root Account;Section';
+    const exported = [
+      `${identity};Notes;Lab (8);Week 1 (9);Override Score`,
+      'Points Possible;;;;;;;;5,00;10,00;',
+      'D, Student;2;8;d;j;example.org;A;;3;4;',
+      '"Ä, Student";1;7;a;i;example.org;"A;B";"two\nlines";;;90',
+    ];
+    const { bytes } = fillGradebook(Buffer.from(exported.join('\n')), report);
+    expect(Buffer.from(bytes).toString()).toBe(`${identity};Week 1 (9)\n"Ä, Student";1;7;a;i;example.org;"A;B";7,2`);
+  });
+
+  it('names the option without which Moodle ignores a regrade', () => {
+    expect(roundTrip(moodle('<72>'), report).importAdvice).toContain('"Allow updating records that have been modified');
   });
 
   it('keeps the decimal point for an English Moodle, which would truncate at a comma', () => {
@@ -161,6 +184,7 @@ describe('the layout and encoding', async () => {
 
   it.each([
     ['', 'neither'],
+    ['First name,Last name', 'tick "Offline grading worksheet"'],
     [`A title,,\n${moodle()}`, 'neither'],
     ['PK\x03\x04\0', "isn't a CSV"],
     ['a,b\n"c', 'Row 2'],

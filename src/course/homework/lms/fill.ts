@@ -7,7 +7,7 @@ import { roundPoints } from '../scoring.ts';
 import type { Platform } from './download-name.ts';
 import { createMatcher, labelOf } from './match.ts';
 import { readRoster, type Column, type Roster, type Student } from './roster.ts';
-import { DELIMITERS, parseNumber, readSheet, writeSheet, type Cell, type Sheet } from './sheet.ts';
+import { DELIMITERS, parseNumber, readSheet, writeExcerpt, writeSheet, type Cell, type Sheet } from './sheet.ts';
 
 export interface FillOptions {
   /** A column's heading, or the title or ID of a Canvas assignment. */
@@ -21,6 +21,11 @@ export const LISTS = [
   ['missing', 'Students without a matching submission'],
   ['weakMatches', 'Matches to check'],
 ] as const;
+
+const IMPORT_ADVICE = {
+  Moodle: `When you upload a regrade or a worksheet that isn't in English, tick "Allow updating records that have been modified more recently in Moodle than in the spreadsheet", or Moodle may ignore the grades. That can overwrite grades and comments entered since you downloaded the worksheet, so check the import preview.`,
+  Canvas: `The file has only this column and the students who were filled in, so other grades stay as they are. The format follows Canvas's source, but no live installation was tried, so check the import preview.`,
+};
 
 type Lists = Readonly<Record<(typeof LISTS)[number][0], string[]>>;
 
@@ -81,7 +86,9 @@ export function fillGradebook(bytes: Uint8Array, report: Report, options: FillOp
     summary: `Filled in "${column.heading}" for ${values.size} of ${roster.students.length} students${scaling}.`,
     ...lists,
     importAdvice: importAdvice(roster.platform, sheet),
-    bytes: writeSheet(sheet, values),
+    bytes: roster.identityColumns
+      ? writeExcerpt(sheet, values, [...roster.identityColumns, column.index])
+      : writeSheet(sheet, values),
   };
 }
 
@@ -151,8 +158,5 @@ function importAdvice(platform: Platform, { encoding, delimiter, hasSepLine }: S
     advice.push(`${format}, so select both in Moodle's upload form.`);
   if (platform === 'Canvas' && (encoding !== 'utf-8' || delimiter === '\t'))
     advice.push(`${format}, so save it as "CSV UTF-8" for Canvas.`);
-  advice.push(
-    `The format follows ${platform}'s source, but no live installation was tried, so check the import preview.`,
-  );
-  return advice.join(' ');
+  return [...advice, IMPORT_ADVICE[platform]].join(' ');
 }

@@ -27,10 +27,19 @@ export interface Roster {
   readonly platform: Platform;
   readonly students: readonly Student[];
   readonly columns: readonly Column[];
+  /**
+   * Only for Canvas, which imports every cell that differs from its gradebook, so an old export would undo newer grades. Its
+   * lib/gradebook_importer.rb needs these columns, but neither all students nor the "Points Possible" row.
+   */
+  readonly identityColumns?: readonly number[];
 }
+
+export const ENABLE_WORKSHEET = `Moodle offers the worksheet only after you tick "Offline grading worksheet" under "Feedback types" in the assignment's settings.`;
 
 /** "No" under "Grade can be changed". In other languages the cell gets its points, and Moodle skips it on import. */
 const NO = /^(?:no|nein|non|nee|nej|nei|não|nie|ne|ei|nem|нет)$/i;
+const CANVAS_IDENTITY =
+  /^(?:Student|LastName|FirstName|(?:SIS User |SIS Login |Integration )?ID|Root Account|Section)$/;
 const PARTICIPANT = /^\D+(\d+)$/;
 const DECIMAL_COMMA = /,\d+$/;
 
@@ -44,7 +53,7 @@ export function readRoster({ rows: [header = [], ...rows], delimiter }: Sheet): 
   const participants = rows.filter((cells) => PARTICIPANT.test(textAt(cells, 0)));
   if (PARTICIPANT.test(textAt(rows[0], 0)) && headings[0] !== 'Student') return readMoodle(headings, participants);
   throw new HomeworkError(
-    `The file is neither Moodle's grading worksheet, whose rows start like "Participant 12", nor Canvas's gradebook export, whose first columns are "Student" and "ID".`,
+    `The file is neither Moodle's grading worksheet, whose rows start like "Participant 12", nor Canvas's gradebook export, whose first columns are "Student" and "ID". ${ENABLE_WORKSHEET}`,
   );
 }
 
@@ -69,7 +78,8 @@ function readCanvas(headings: readonly string[], rows: Sheet['rows'], delimiter:
     isLocked: false,
     cells,
   }));
-  return { platform: 'Canvas', columns, students: students.filter(({ id }) => id !== '') };
+  const identityColumns = headings.flatMap((heading, index) => (CANVAS_IDENTITY.test(heading) ? index : []));
+  return { platform: 'Canvas', columns, identityColumns, students: students.filter(({ id }) => id !== '') };
 }
 
 /**

@@ -96,16 +96,37 @@ function readRows(source: string, offset: number, decode: (raw: string) => strin
   return { delimiter, rows: rows.filter((cells) => cells.some(({ text }) => text !== '')) };
 }
 
-/** The new values must be ASCII. */
-export function writeSheet(sheet: Sheet, values: ReadonlyMap<Cell, string>): Uint8Array<ArrayBuffer> {
-  const { source, delimiter, encoding } = sheet;
+/** The cells' new values, which must be ASCII. */
+type Values = ReadonlyMap<Cell, string>;
+
+export function writeSheet(sheet: Sheet, values: Values): Uint8Array<ArrayBuffer> {
   let text = '';
   let position = 0;
-  for (const [{ start, end }, value] of [...values].sort(([a], [b]) => a.start - b.start)) {
-    text += source.slice(position, start) + Papa.unparse([[value]], { delimiter, quotes: source[start] === '"' });
-    position = end;
+  for (const cell of [...values.keys()].sort((a, b) => a.start - b.start)) {
+    text += sheet.source.slice(position, cell.start) + writeCell(sheet, cell, values);
+    position = cell.end;
   }
-  text += source.slice(position);
+  return encode(text + sheet.source.slice(position), sheet.encoding);
+}
+
+/** Writes only these columns of the header and of the rows that have a new value. */
+export function writeExcerpt(sheet: Sheet, values: Values, columns: readonly number[]): Uint8Array<ArrayBuffer> {
+  const { source, rows, delimiter, encoding } = sheet;
+  let text = source.slice(0, rows[0]?.[0]?.start);
+  for (const row of rows.filter((cells, i) => i === 0 || cells.some((cell) => values.has(cell)))) {
+    const cells = row.filter((_, i) => columns.includes(i)).map((cell) => writeCell(sheet, cell, values));
+    const lineEnd = /\r*\n|\r/.exec(source.slice(row.at(-1)?.end))?.[0] ?? '';
+    text += cells.join(delimiter) + lineEnd;
+  }
+  return encode(text, encoding);
+}
+
+function writeCell({ source, delimiter }: Sheet, cell: Cell, values: Values): string {
+  const [original, value] = [source.slice(cell.start, cell.end), values.get(cell)];
+  return value === undefined ? original : Papa.unparse([[value]], { delimiter, quotes: original.startsWith('"') });
+}
+
+function encode(text: string, encoding: string): Uint8Array<ArrayBuffer> {
   if (!encoding.startsWith('utf-16')) return new Uint8Array(strToU8(text, true));
   const view = new DataView(new ArrayBuffer(2 * text.length));
   for (let i = 0; i < text.length; i++) view.setUint16(2 * i, text.charCodeAt(i), encoding === 'utf-16le');
