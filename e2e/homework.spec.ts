@@ -4,7 +4,6 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { lessonHash } from '../src/course/homework/hand-in.ts';
 import { BARE } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
@@ -147,8 +146,12 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await page.getByRole('combobox', { name: 'Column' }).selectOption('Lab (8)');
   await expect(page.getByRole('list', { name: 'Unmatched submissions' })).toContainText('=Student C');
   const filledPath = await save(page, 'Download for Canvas');
-  const filled = roster.replace(/e@.* 1,/, '$&20').replace(/b@.* 1,/, '$&7.5');
-  expect(readFileSync(filledPath, 'utf8')).toBe(filled);
+  const filled = readFileSync(filledPath, 'utf8');
+  expect(filled.trim().split(/\r?\n/)).toEqual([
+    'Student,ID,SIS User ID,SIS Login ID,Section,Lab (8)',
+    '"A, Élève",3,703,e@example.org,Section 1,20',
+    '"B, Student",4,704,b@example.org,Section 1,7.5',
+  ]);
   rmSync(filledPath);
   await look(page, 'grades');
   const table = readFileSync(await save(page, 'Download CSV'), 'utf8');
@@ -156,13 +159,10 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await row('Élève A').nth(1).getByRole('button').click();
   await expect(page.locator('.xterm-rows:visible')).toContainText('app=wrong');
 
-  const exam = JSON.parse(readFileSync(`${FIXTURES}/hand-in-exam.json`, 'utf8'));
-  exam.works[0].recording.build = file.build;
-  exam.works[0].lessonHash = lessonHash(readFileSync('src/exam-tasks/read-only-account.md', 'utf8'));
   await press(page, 'Back to the grades');
-  await page
-    .getByLabel('Add files')
-    .setInputFiles({ name: 'e.json', mimeType: '', buffer: Buffer.from(JSON.stringify(exam)) });
+  await page.getByLabel('Add files').setInputFiles(`${FIXTURES}/hand-in-exam.json`);
+  await expect(row('Student Ä')).toHaveText(['3.75 of 7.5 (provisional)', /^provisional .*50%/, '']);
+  await page.getByLabel('Accept provisional scores').check();
   await expect(row('Student Ä')).toHaveText(['3.75 of 7.5', /^partly solved 50%.*no other permissions/, '']);
   await page.goto('about:blank');
 

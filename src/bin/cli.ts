@@ -83,7 +83,7 @@ const COMMANDS: readonly Command[] = [
   },
   {
     name: 'grade',
-    usage: 'FILE|DIR… [--csv FILE] [--json] [--gradebook FILE [--column NAME] [--overwrite]]',
+    usage: 'FILE|DIR… [--csv FILE] [--json] [--accept-provisional] [--gradebook FILE [--column NAME] [--overwrite]]',
     summary: 'Replays submissions from files, folders or ZIPs, and can fill in a copy of a Moodle or Canvas gradebook.',
     flags: [
       ['--csv FILE', 'Saves the results as CSV.'],
@@ -94,6 +94,7 @@ const COMMANDS: readonly Command[] = [
       ],
       ['--column NAME', "The Canvas assignment's title or ID. Defaults to your assignment's title."],
       ['--overwrite', 'Replaces grades that the gradebook already has.'],
+      ['--accept-provisional', 'Counts the replayed scores of exams that were taken in another version.'],
     ],
     async run(words) {
       const { threadGraders } = await import('./commands/grade-thread.ts');

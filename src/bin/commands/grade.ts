@@ -2,17 +2,25 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lessonName } from '../../course/header.ts';
 import { csvOf } from '../../course/homework/csv.ts';
-import { RESULTS } from '../../course/homework/grade.ts';
+import { accepted, resultLabel, RESULTS } from '../../course/homework/grade.ts';
 import { Gradebook, type Course, type Graders } from '../../course/homework/gradebook.ts';
-import type { Report, Row, Table } from '../../course/homework/report.ts';
-import { pointsText, roundPoints } from '../../course/homework/scoring.ts';
+import {
+  acceptProvisional,
+  hasProvisional,
+  totalText,
+  WHY_PROVISIONAL,
+  type Report,
+  type Row,
+  type Table,
+} from '../../course/homework/report.ts';
+import { roundPoints } from '../../course/homework/scoring.ts';
 import { isClutter, type Source } from '../../course/homework/unpack.ts';
 import { parseWords, UsageError } from '../../lib/node-arguments.ts';
 import { columnsOf, listOf, showProgress } from '../output.ts';
 
 const SYNTAX = {
   flags: ['csv', 'gradebook', 'column'],
-  switches: ['json', 'overwrite'],
+  switches: ['json', 'overwrite', 'accept-provisional'],
   operands: ['FILE'],
   takesMore: true,
 };
@@ -34,10 +42,11 @@ export async function gradeFiles(words: readonly string[], graders: Graders): Pr
   for (const source of operands.flatMap(sourcesOf)) if (!lms?.owns(source.name)) await book.add(source);
   if (book.report().total > 0) lms?.check(book.report());
   const isWhole = await gradeWithProgress(book, graders);
-  const report = book.report();
+  const report = flags.has('accept-provisional') ? acceptProvisional(book.report()) : book.report();
+  const advice = hasProvisional(report) ? `${WHY_PROVISIONAL} To do so, add --accept-provisional.` : '';
   const filled = isWhole && report.total > 0 ? lms?.write(report) : undefined;
   if (flags.has('json')) console.log(JSON.stringify({ ...jsonOf(report), gradebook: filled?.json }, null, 2));
-  else console.log([textOf(report), filled?.text].filter(Boolean).join('\n\n'));
+  else console.log([textOf(report), advice, filled?.text].filter(Boolean).join('\n\n'));
   if (!isWhole) {
     console.error(`Cancelled after ${report.graded} of ${report.total} tasks.`);
     return CANCELLED;
@@ -86,6 +95,7 @@ function jsonOf({ tables, problems }: Report): object {
     handIn: { name, studentId, date },
     grades,
     points,
+    provisionalPoints,
     right,
     answered,
     notes,
@@ -98,6 +108,7 @@ function jsonOf({ tables, problems }: Report): object {
       file,
       results,
       points: points === undefined ? null : roundPoints(points),
+      provisionalPoints: provisionalPoints && roundPoints(provisionalPoints),
       right,
       answered,
       notes,
@@ -115,17 +126,18 @@ function textOf({ tables, problems }: Report): string {
 }
 
 function paragraphsOf(table: Table): string[] {
-  const { id, title, warning, lessons, rows, questions, isExam, showsPoints, maxPoints } = table;
+  const { id, title, warning, lessons, rows, questions, isExam, showsPoints } = table;
   const item = (index: number): string => `${isExam ? 'Task' : 'Lesson'} ${index + 1}`;
   const nameOf = ({ name, studentId }: Row['handIn']): string => (studentId ? `${name} (${studentId})` : name);
-  const cells = rows.map(({ handIn, grades, points, right, answered }) => [
-    nameOf(handIn),
-    ...grades.map(
-      ({ kind, detail }) => RESULTS[kind] + (detail === '' || kind === 'uncheckable' ? '' : ` (${detail})`),
-    ),
-    ...(showsPoints ? [pointsText(points, maxPoints)] : []),
-    ...(isExam ? [] : [`${right} of ${answered}`]),
-    handIn.date.slice(0, 10),
+  const cells = rows.map((row) => [
+    nameOf(row.handIn),
+    ...row.grades.map((grade) => {
+      const { kind, detail } = accepted(grade);
+      return resultLabel(grade) + (detail === '' || kind === 'uncheckable' ? '' : ` (${detail})`);
+    }),
+    ...(showsPoints ? [totalText(row, table)] : []),
+    ...(isExam ? [] : [`${row.right} of ${row.answered}`]),
+    row.handIn.date.slice(0, 10),
   ]);
   const notes = rows.flatMap(({ handIn, grades, notes }) => {
     const reasons = grades.flatMap(({ kind, detail }, i) => (kind === 'uncheckable' ? `${item(i)}: ${detail}` : []));

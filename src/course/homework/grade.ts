@@ -48,3 +48,17 @@ export interface Grade {
 export const plainGrade = (kind: Grade['kind'], detail = ''): Grade => ({ kind, detail, answers: [], marks: [] });
 
 export const uncheckable = (reason: string): Grade => plainGrade('uncheckable', reason);
+
+export function scoredGrade(score: TaskScore): Grade {
+  if (score.points === score.maxPoints) return { ...plainGrade('alone'), score };
+  const percent = `${Math.round((100 * score.points) / score.maxPoints)}%`;
+  return { ...plainGrade(score.points > 0 ? 'partial' : 'unsolved', percent), score };
+}
+
+/** An exam task that lost points in a replay by another version. Stored exams and exports call it not checkable. */
+export const isProvisional = ({ kind, score }: Grade): boolean => kind === 'uncheckable' && score !== undefined;
+
+/** What a provisional grade becomes when the teacher accepts it. Other grades stay the same. */
+export const accepted = (grade: Grade): Grade => (grade.score ? scoredGrade(grade.score) : grade);
+
+export const resultLabel = (grade: Grade): string => (isProvisional(grade) ? 'provisional' : RESULTS[grade.kind]);

@@ -19,7 +19,7 @@ import { progressOf } from '../progress.ts';
 import { isRightGuess } from '../verdict.ts';
 import { assignedVersion, hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
-import { MAX_RUN, plainGrade, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
+import { MAX_RUN, scoredGrade, uncheckable, type GradedGuess, type Grade, type Task } from './grade.ts';
 import { isVersionOf, type Work } from './hand-in.ts';
 import { replayOf } from './replayed-run.ts';
 import { checkStart, followSetUp } from './set-up.ts';
@@ -71,11 +71,10 @@ async function gradeExamTask(given: Task, maxRun: Micros): Promise<Grade> {
   const mismatch = versionMismatchOf(given);
   try {
     const score = await scoreRun(task, seedOf(assignment, index, student, task.lesson), work.recording, maxRun);
-    if (score.points === score.maxPoints) return { ...plainGrade('alone'), score };
-    const percent = `${Math.round((100 * score.points) / score.maxPoints)}%`;
-    // The missing points may be due to the other version, so the teacher decides.
-    if (mismatch !== undefined) return { ...uncheckable(`${mismatch} The replay scores ${percent}.`), score };
-    return { ...plainGrade(score.points > 0 ? 'partial' : 'unsolved', percent), score };
+    const grade = scoredGrade(score);
+    if (grade.kind === 'alone' || mismatch === undefined) return grade;
+    // The missing points may be due to the other version, so the score is provisional.
+    return { ...uncheckable(`${mismatch} The replay scores ${grade.detail}.`), score };
   } catch (error) {
     if (!(error instanceof HomeworkError)) throw error;
     return uncheckable([mismatch, error.message].filter(Boolean).join(' '));

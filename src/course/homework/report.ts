@@ -1,10 +1,10 @@
 // The tables that a teacher sees, as data.
 import { compareStrings } from '../../lib/order.ts';
 import { normalName, type Assignment } from './assignment.ts';
-import type { Grade } from './grade.ts';
+import { accepted, isProvisional, type Grade } from './grade.ts';
 import type { HandIn } from './hand-in.ts';
 import { sum, totalPoints } from './points.ts';
-import { defaultScoring, type Scoring } from './scoring.ts';
+import { defaultScoring, pointsText, type Scoring } from './scoring.ts';
 
 const MAX_QUESTIONS = 5;
 /** A note names this many other students. */
@@ -45,6 +45,8 @@ export interface Row {
   readonly grades: readonly Grade[];
   /** Unrounded. Undefined if an item has no result. */
   readonly points: number | undefined;
+  /** Set instead of `points` if accepting the provisional scores would complete the total. */
+  readonly provisionalPoints: number | undefined;
   /** The student's guesses that the replays have decided. */
   readonly right: number;
   readonly answered: number;
@@ -89,6 +91,27 @@ export function reportOf(groups: readonly Group[], problems: readonly Problem[])
   const grades = groups.flatMap(({ entries }) => entries.flatMap((entry) => entry.grades));
   return { tables, problems, total: grades.length, graded: grades.filter(({ kind }) => kind !== 'waiting').length };
 }
+
+export const hasProvisional = ({ tables }: Report): boolean =>
+  tables.some(({ rows }) => rows.some(({ grades }) => grades.some(isProvisional)));
+
+export const WHY_PROVISIONAL =
+  'Some scores are provisional, because the work was done in another version and may have lost points in the replay. Exports leave those totals blank until you accept them.';
+
+export function acceptProvisional(report: Report): Report {
+  const accept = (row: Row): Row => ({
+    ...row,
+    grades: row.grades.map(accepted),
+    points: row.points ?? row.provisionalPoints,
+    provisionalPoints: undefined,
+  });
+  return { ...report, tables: report.tables.map((table) => ({ ...table, rows: table.rows.map(accept) })) };
+}
+
+export const totalText = ({ points, provisionalPoints }: Row, { maxPoints }: Table): string =>
+  provisionalPoints === undefined
+    ? pointsText(points, maxPoints)
+    : `${pointsText(provisionalPoints, maxPoints)} (provisional)`;
 
 const hasReference = ({ references }: Group): boolean => references.size > 0;
 
@@ -161,7 +184,18 @@ function rowsOf({ entries, lessons }: Group, scoring: Scoring | undefined): Row[
       const answers = grades.flatMap((grade) => grade.answers);
       const right = answers.filter(({ isRight }) => isRight).length;
       const points = scoring && totalPoints(scoring, handIn, grades);
-      return { file, handIn, grades: [...grades], points, right, answered: answers.length, notes: notesOf(entry) };
+      const provisionalPoints =
+        scoring && points === undefined ? totalPoints(scoring, handIn, grades.map(accepted)) : undefined;
+      return {
+        file,
+        handIn,
+        grades: [...grades],
+        points,
+        provisionalPoints,
+        right,
+        answered: answers.length,
+        notes: notesOf(entry),
+      };
     });
 }
 

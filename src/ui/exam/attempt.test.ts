@@ -1,7 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { uncheckable } from '../../course/homework/grade.ts';
-import { attemptText, needsScoring, parseAttempt, practicePaper, scoreOf, tasksOf, type Answer } from './attempt.ts';
+import { plainGrade, uncheckable, type Grade } from '../../course/homework/grade.ts';
+import {
+  attemptText,
+  needsScoring,
+  parseAttempt,
+  practicePaper,
+  scoreOf,
+  tasksOf,
+  verdictOf,
+  type Answer,
+} from './attempt.ts';
 
 const text = readFileSync(new URL('fixtures/exam-1.json', import.meta.url), 'utf8');
 const attempt = parseAttempt(text);
@@ -25,6 +34,15 @@ it('counts an unopened task as zero, but leaves out one that is not checkable', 
   const percentWith = (first: Answer) => scoreOf({ ...attempt, answers: [first, ...attempt.answers.slice(1)] }).percent;
   expect(percentWith({})).toBeCloseTo((25 * 25) / (20 + 25));
   expect(percentWith({ grade: uncheckable('The replay failed.') })).toBe(25);
+});
+
+it('never shows a total that leaves out a task', () => {
+  const score = { points: 4, maxPoints: 4, criteria: [] };
+  const solved = { ...plainGrade('alone'), score };
+  const verdictWith = (grade: Grade) => verdictOf({ ...attempt, answers: [{ grade }, { grade: solved }] });
+  expect(verdictWith(solved)).toBe('100% · Passed');
+  expect(verdictWith({ ...uncheckable('Another version.'), score: { ...score, points: 2 } })).toBe('77% · Provisional');
+  expect(verdictWith(uncheckable('The replay failed.'))).toBe('Incomplete');
 });
 
 it('derives the tasks and their variants from the seed', () => {

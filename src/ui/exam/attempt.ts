@@ -1,10 +1,10 @@
 // One attempt at an exam, as plain data. fixtures/exam-1.json is an example of the stored form.
-import { EXAM_MINUTES, type ExamName } from '../../course/exam/curricula.ts';
+import { EXAM_MINUTES, PASS_PERCENT, type ExamName } from '../../course/exam/curricula.ts';
 import { drawTasks, examScore, type ExamScore } from '../../course/exam/draw.ts';
 import type { ExamTask } from '../../course/exam/task.ts';
 import { assignmentJson, readAssignment, seedOf } from '../../course/homework/assignment.ts';
 import { fieldsOf, HomeworkError, parseJson } from '../../course/homework/fields.ts';
-import type { Grade } from '../../course/homework/grade.ts';
+import { isProvisional, type Grade } from '../../course/homework/grade.ts';
 import { parseWork, type HandIn, type Work } from '../../course/homework/hand-in.ts';
 import { must } from '../../lib/assert.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -75,7 +75,9 @@ export function newAttempt(paper: Paper, now: number): Attempt {
 
 export const needsScoring = ({ saved, grade }: Answer): boolean => saved !== undefined && grade === undefined;
 
-export const isUncheckable = ({ grade }: Answer): boolean => grade?.kind === 'uncheckable';
+export const isUncheckable = ({ grade }: Answer): boolean => grade?.kind === 'uncheckable' && !isProvisional(grade);
+
+export const hasProvisionalScore = ({ grade }: Answer): boolean => grade !== undefined && isProvisional(grade);
 
 /** An unopened task counts as zero, while one that couldn't be checked is left out. */
 export function scoreOf(attempt: Attempt): ExamScore {
@@ -84,6 +86,16 @@ export function scoreOf(attempt: Attempt): ExamScore {
     return isUncheckable(answer) ? [] : [{ domains, points: 0, maxPoints: 1, ...answer.grade?.score }];
   });
   return examScore(examOf(attempt).name, scored);
+}
+
+/** Rounds down, so that a failing score never looks like the pass mark. The tolerance absorbs floating-point error. */
+export const wholePercent = (percent: number): number => Math.floor(percent + 1e-9);
+
+export function verdictOf(attempt: Attempt): string {
+  if (attempt.answers.some(isUncheckable)) return 'Incomplete';
+  const total = wholePercent(scoreOf(attempt).percent);
+  if (attempt.answers.some(hasProvisionalScore)) return `${total}% · Provisional`;
+  return `${total}% · ${total >= PASS_PERCENT ? 'Passed' : 'Not passed'}`;
 }
 
 export const attemptText = (attempt: Attempt): string =>

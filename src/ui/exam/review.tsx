@@ -7,7 +7,18 @@ import { dated } from '../homework/student-work.ts';
 import { slugOf } from '../homework/titles.ts';
 import { reportUnexpected } from '../session/problems.ts';
 import { download } from '../widgets/modal.tsx';
-import { examOf, isUncheckable, needsScoring, practicePaper, scoreOf, tasksOf, type Attempt } from './attempt.ts';
+import {
+  examOf,
+  hasProvisionalScore,
+  isUncheckable,
+  needsScoring,
+  practicePaper,
+  scoreOf,
+  tasksOf,
+  verdictOf,
+  wholePercent,
+  type Attempt,
+} from './attempt.ts';
 import css from './exam.module.css';
 import type { Exam } from './exam.ts';
 import { Button, ConfirmButton } from './parts.tsx';
@@ -19,9 +30,6 @@ interface Props {
   readonly attempt: Attempt;
   readonly leave: () => void;
 }
-
-/** Rounds down, so that a failing score never looks like the pass mark. The tolerance absorbs floating-point error. */
-const wholePercent = (percent: number): number => Math.floor(percent + 1e-9);
 
 export function Review(props: Props): ReactNode {
   const { exam, attempt, leave } = props;
@@ -64,16 +72,28 @@ export function Review(props: Props): ReactNode {
 }
 
 function Scores({ attempt }: Pick<Props, 'attempt'>): ReactNode {
-  const { percent, domains } = scoreOf(attempt);
-  const total = wholePercent(percent);
+  const { domains } = scoreOf(attempt);
   const unchecked = attempt.answers.filter(isUncheckable).length;
-  const verdict = unchecked > 0 ? 'Incomplete' : total >= PASS_PERCENT ? 'Passed' : 'Not passed';
+  const earned = scoreOf({
+    ...attempt,
+    answers: attempt.answers.map((answer) => (isUncheckable(answer) ? {} : answer)),
+  });
   return (
     <section className={css.scores} aria-label="Score">
-      <h2>{domains.length === 0 ? 'Not checkable' : `${total}% · ${verdict}`}</h2>
+      <h2>{verdictOf(attempt)}</h2>
+      {unchecked > 0 && (
+        <p>
+          There is no total, because {counted(unchecked, 'task')} couldn't be checked. The rest of your work earns{' '}
+          {wholePercent(earned.percent)}% of the whole exam.
+        </p>
+      )}
+      {attempt.answers.some(hasProvisionalScore) && (
+        <p>
+          You did some tasks in another version of Kubarium, so their replay may have missed points that you earned.
+        </p>
+      )}
       <p className={css.note}>
         The pass mark is {PASS_PERCENT}%, and domains count by their weight.{' '}
-        {unchecked > 0 && `The score leaves out ${counted(unchecked, 'task')} that couldn't be checked. `}
         {attempt.seed === undefined
           ? 'Your teacher may weight the tasks differently.'
           : "This isn't an official result."}

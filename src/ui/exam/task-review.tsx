@@ -6,7 +6,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import { Icon } from '../base/icons.tsx';
 import { entryNamed } from '../lessons/catalogue.ts';
 import app from '../widgets/app.module.css';
-import { isUncheckable, type Answer, type SavedTask, type SeededTask } from './attempt.ts';
+import { hasProvisionalScore, isUncheckable, type Answer, type SavedTask, type SeededTask } from './attempt.ts';
 import css from './exam.module.css';
 import { Button, Code, TaskText } from './parts.tsx';
 
@@ -33,6 +33,7 @@ export function TaskReview({ number, task, answer, scoreAgain, watch }: Props): 
         {!saved && !grade && <small className={css.note}>not opened</small>}
         <span data-solved={points === maxPoints}>
           {isUncheckable(answer) ? 'Not checkable' : `${points} of ${maxPoints}`}
+          {hasProvisionalScore(answer) && ' (provisional)'}
         </span>
       </summary>
       <TaskText text={judge.fill(task.statement)} />

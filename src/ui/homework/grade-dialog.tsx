@@ -1,7 +1,7 @@
-import type { ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { csvOf } from '../../course/homework/csv.ts';
 import { ENABLE_WORKSHEET } from '../../course/homework/lms/roster.ts';
-import type { Report } from '../../course/homework/report.ts';
+import { acceptProvisional, hasProvisional, WHY_PROVISIONAL, type Report } from '../../course/homework/report.ts';
 import type { Picked } from '../files/user-files.ts';
 import { useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
@@ -15,7 +15,11 @@ import { cancelGrading, clearGrades, gradeFiles } from './grading.ts';
 /** The teacher's view of the hand-ins. */
 export function GradeDialog(): ReactNode {
   const run = useRun();
-  const { report, isBusy, gradebooks } = useGrades();
+  const { report: replayed, acceptsProvisional = false, isBusy, gradebooks } = useGrades();
+  const report = useMemo(
+    () => (replayed && acceptsProvisional ? acceptProvisional(replayed) : replayed),
+    [replayed, acceptsProvisional],
+  );
   const grade = (files: readonly Picked[]): void =>
     void gradeFiles(run, files).catch((error: unknown) => complain(run, error));
   return (
@@ -29,6 +33,21 @@ export function GradeDialog(): ReactNode {
       </p>
       {report !== undefined && <Progress report={report} isBusy={isBusy} resume={() => grade([])} />}
       <div className={css.results}>
+        {replayed && hasProvisional(replayed) && (
+          <section className={css.gradebook} aria-label="Provisional scores">
+            <p>{WHY_PROVISIONAL}</p>
+            <div className={css.controls}>
+              <label>
+                <input
+                  type="checkbox"
+                  checked={acceptsProvisional}
+                  onChange={({ target }) => useGrades.setState({ acceptsProvisional: target.checked })}
+                />
+                Accept provisional scores
+              </label>
+            </div>
+          </section>
+        )}
         {report !== undefined &&
           !isBusy &&
           [...(gradebooks ?? [])].map(([path, file]) => <GradebookPanel key={path} file={file} report={report} />)}

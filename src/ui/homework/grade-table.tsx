@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
-import { RESULTS, type Grade } from '../../course/homework/grade.ts';
-import type { Row, Table } from '../../course/homework/report.ts';
-import { pointsText } from '../../course/homework/scoring.ts';
+import { resultLabel, type Grade } from '../../course/homework/grade.ts';
+import { totalText, type Row, type Table } from '../../course/homework/report.ts';
 import type { Recording } from '../../sim/session.ts';
 import { usePage } from '../session/use-run.ts';
 import { openShared } from '../share/open-shared.ts';
@@ -58,7 +57,7 @@ export function GradeTable({ table }: { readonly table: Table }): ReactNode {
 }
 
 function StudentRow({ row, table }: { readonly row: Row; readonly table: Table }): ReactNode {
-  const { lessons, showsPoints, maxPoints, isExam } = table;
+  const { lessons, showsPoints, isExam } = table;
   const { file, handIn, grades, right, answered, notes } = row;
   return (
     <tr>
@@ -66,7 +65,7 @@ function StudentRow({ row, table }: { readonly row: Row; readonly table: Table }
         <bdi translate="no">{handIn.name}</bdi>{' '}
         <small translate="no">{[handIn.studentId, handIn.date.slice(0, 10)].filter(Boolean).join(' · ')}</small>
       </th>
-      {showsPoints && <td>{pointsText(row.points, maxPoints)}</td>}
+      {showsPoints && <td>{totalText(row, table)}</td>}
       {grades.map((grade, i) => (
         <td key={i}>
           <Result grade={grade} recording={handIn.works[i]?.recording} student={`${handIn.name}: ${lessons[i]}`} />{' '}
@@ -101,16 +100,16 @@ interface ResultProps {
   readonly student: string;
 }
 
-function Result({ grade: { kind }, recording, student }: ResultProps): ReactNode {
+function Result({ grade, recording, student }: ResultProps): ReactNode {
   const page = usePage();
-  if (recording === undefined) return <span data-result={kind}>{RESULTS[kind]}</span>;
+  if (recording === undefined) return <span data-result={grade.kind}>{resultLabel(grade)}</span>;
   const open = (): void => {
     void openShared(page, recording);
     useGrades.setState({ opened: page.state.getState().opened, student });
   };
   return (
-    <button type="button" data-result={kind} title={`Open ${student}'s run`} onClick={open}>
-      {RESULTS[kind]}
+    <button type="button" data-result={grade.kind} title={`Open ${student}'s run`} onClick={open}>
+      {resultLabel(grade)}
     </button>
   );
 }

@@ -12,6 +12,7 @@ export interface GradesState {
   readonly gradebooks?: ReadonlyMap<string, GradebookFile>;
   /** Undefined: the teacher has given no file. */
   readonly report?: Report | undefined;
+  readonly acceptsProvisional?: boolean;
   readonly isBusy: boolean;
   /** The page's count of opened runs when it opened a student's run. */
   readonly opened?: number | undefined;

@@ -10,7 +10,7 @@ import { BUILD } from '../../sim/build.ts';
 const fixture = (name: string): string =>
   readFileSync(join(import.meta.dirname, '../../course/homework/fixtures', name), 'utf8');
 
-it('writes partial credit for an exam into a copy of the gradebook, unless the build differs', async () => {
+it('writes partial credit for an exam into a copy of the gradebook, and a provisional score once accepted', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
   const log = vi.spyOn(console, 'log').mockReturnValue();
   onTestFinished(() => {
@@ -36,6 +36,13 @@ it('writes partial credit for an exam into a copy of the gradebook, unless the b
   expect(output).toMatch(/\(a@example.org\) +partly solved \(50%\) +3.75 of 7.5/);
   expect(output).toContain('another version of Kubarium. The replay scores 50%.');
   expect(output).toContain('is identical to the one from Student Ä');
-  expect(readFileSync(join(folder, 'canvas-graded.csv'), 'utf8')).toBe(original.replace('1,,,', '1,,7.5,'));
+  expect(output).toMatch(/\(twin@example.org\) +provisional \(50%\) +3.75 of 7.5 \(provisional\)/);
+  expect(output).toContain('(2): The work provisionally earns 7.5');
+  expect(output).toContain('--accept-provisional');
+  const filledRows = () => readFileSync(join(folder, 'canvas-graded.csv'), 'utf8').trim().split(/\r?\n/).slice(1);
+  const ownBuild = '"Ä, Student",1,701,a@example.org,Section 1,7.5';
+  expect(filledRows()).toEqual([ownBuild]);
+  await grade('--accept-provisional');
+  expect(filledRows()).toEqual([ownBuild, '"Ä, Student",2,702,twin@example.org,Section 1,7.5']);
   expect(readFileSync(gradebook, 'utf8')).toBe(original);
 });

@@ -8,7 +8,6 @@ import { gradeFiles } from '../../bin/commands/grade.ts';
 import { programs } from '../../cluster/programs.ts';
 import { checkLesson } from '../../course/check/check.ts';
 import { parseAssignment } from '../../course/homework/assignment.ts';
-import type { Grade, Task } from '../../course/homework/grade.ts';
 import { isVersionOf } from '../../course/homework/hand-in.ts';
 import { gradeWork } from '../../course/homework/replay.ts';
 import { lessonTextFor } from '../../course/kubernetes-version.ts';
@@ -18,11 +17,10 @@ import { unseal } from '../../lib/sealed-text.ts';
 import { parseRecording } from '../../recording/recording.ts';
 import { replayRecording } from '../../recording/replay.ts';
 import { branchesOf } from '../../recording/stored-branches.ts';
-import { BUILD } from '../../sim/build.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import type { Recording } from '../../sim/session.ts';
 import { parseKeptDrills, unsealDrill } from '../../ui/drill/stored-manifests.ts';
-import { parseAttempt, scoreOf, tasksOf } from '../../ui/exam/attempt.ts';
+import { parseAttempt, scoreOf, tasksOf, verdictOf } from '../../ui/exam/attempt.ts';
 import { keyOf, parseOwnHandIn } from '../../ui/homework/student-work.ts';
 import { sourceOf } from '../../ui/lessons/address.ts';
 import { parsePlace } from '../../ui/lessons/place.ts';
@@ -106,7 +104,7 @@ function rowsOf(csv: string): string[][] {
   return rows.map((row) => row.map((cell) => (cell.endsWith('.json') ? basename(cell) : cell)));
 }
 
-async function gradedRows(paths: readonly string[], grade: (task: Task) => Promise<Grade>): Promise<string[][]> {
+async function gradedRows(paths: readonly string[], ...flags: string[]): Promise<string[][]> {
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
   const log = vi.spyOn(console, 'log').mockReturnValue();
   onTestFinished(() => {
@@ -114,7 +112,7 @@ async function gradedRows(paths: readonly string[], grade: (task: Task) => Promi
     rmSync(folder, { recursive: true });
   });
   const csv = join(folder, 'grades.csv');
-  expect(await gradeFiles([...paths, '--csv', csv], { size: 1, grade: (task) => grade(task) })).toBe(0);
+  expect(await gradeFiles([...paths, ...flags, '--csv', csv], { size: 1, grade: (task) => gradeWork(task) })).toBe(0);
   return rowsOf(readFileSync(csv, 'utf8'));
 }
 
@@ -153,7 +151,7 @@ describe.each(RELEASES)('$version', ({ version, solvedBySubmission, drillSetting
 
   it('submissions keep their grades', { timeout: GRADING_TIMEOUT }, async () => {
     const files = ['assignment.json', ...Object.keys(solvedBySubmission).map((name) => `hand-in-${name}.json`)];
-    const rows = await gradedRows(files.map(pathOf), gradeWork);
+    const rows = await gradedRows(files.map(pathOf));
     expectSameGrades(rows, textOf('grades.csv'));
     const totalColumn = must(rows[0]).indexOf('Total solved');
     expect(rows.slice(1).map((row) => Number(row[totalColumn]))).toEqual(Object.values(solvedBySubmission));
@@ -234,7 +232,10 @@ describe('an exam of 0.9.0', () => {
     ]);
     const { text } = must(tasksOf(attempt)[0]);
     const { work } = must(attempt.answers[0]?.saved);
-    const { score } = await gradeWork({ assignment: attempt.assignment, index: 0, student: attempt.name, text, work });
+    const grade = await gradeWork({ assignment: attempt.assignment, index: 0, student: attempt.name, text, work });
+    const scored = attemptIn('exam-scored.json');
+    expect(verdictOf({ ...scored, answers: scored.answers.with(0, { grade }) })).toBe('58% · Provisional');
+    const { score } = grade;
     expect(score).toMatchObject({ points: 3, maxPoints: 6 });
     expect(score?.criteria.map(({ isMet }) => isMet)).toEqual([true, true, false, false]);
   });
@@ -245,11 +246,8 @@ describe('an exam of 0.9.0', () => {
     expect(scoreOf(attempt).percent).toBeCloseTo(58.33);
   });
 
-  it('gives its submission the same points', { timeout: GRADING_TIMEOUT }, async () => {
-    // The grader leaves a partial score from another build to the teacher, so the runs are graded as if this build had made them.
-    const gradeAsOwn = ({ work, ...task }: Task) =>
-      gradeWork({ ...task, work: { ...work, recording: { ...work.recording, build: BUILD } } });
-    const rows = await gradedRows(['exam-assignment.json', 'exam-hand-in.json'].map(pathOf), gradeAsOwn);
+  it('earns the same points once the teacher accepts them', { timeout: GRADING_TIMEOUT }, async () => {
+    const rows = await gradedRows(['exam-assignment.json', 'exam-hand-in.json'].map(pathOf), '--accept-provisional');
     expectSameGrades(rows, textOf('exam-grades.csv'));
   });
 });

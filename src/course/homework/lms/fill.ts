@@ -1,7 +1,7 @@
 // Writes a report's points into a Moodle or Canvas gradebook, and lists everyone who needs the teacher's attention.
 import { normalName } from '../assignment.ts';
 import { HomeworkError } from '../fields.ts';
-import { RESULTS } from '../grade.ts';
+import { resultLabel } from '../grade.ts';
 import type { Report, Row, Table } from '../report.ts';
 import { roundPoints } from '../scoring.ts';
 import type { Platform } from './download-name.ts';
@@ -136,8 +136,11 @@ function agreedPoints(rows: readonly Row[], scale: number): number | string {
     const each = rows.map(({ file }, i) => `${results[i] ?? 'no result'} in ${file}`);
     return `Their submissions earn different points: ${each.join(', ')}.`;
   }
-  const open = (rows[0]?.grades ?? []).flatMap(({ kind }, i) =>
-    kind === 'uncheckable' || kind === 'waiting' ? `Item ${i + 1} is ${RESULTS[kind]}.` : [],
+  const provisional = rows[0]?.provisionalPoints;
+  if (provisional !== undefined)
+    return `The work provisionally earns ${roundPoints(provisional * scale)}, which you haven't accepted.`;
+  const open = (rows[0]?.grades ?? []).flatMap((grade, i) =>
+    grade.kind === 'uncheckable' || grade.kind === 'waiting' ? `Item ${i + 1} is ${resultLabel(grade)}.` : [],
   );
   return results[0] ?? open.join(' ');
 }
