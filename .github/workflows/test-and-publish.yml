@@ -1,9 +1,11 @@
-# Runs the stages of .ci/run as parallel jobs. If they pass on main, it publishes the page. In the repository's settings, Pages needs the source "GitHub Actions".
+# Runs the stages of .ci/run as parallel jobs. If they pass on a release tag, it publishes the site and the single file.
+# CONTRIBUTING.md lists the repository settings that this needs.
 name: Test and publish
 
 on:
   push:
     branches: [main]
+    tags: ['v[0-9]+.[0-9]+.[0-9]+']
   pull_request:
   workflow_dispatch:
 
@@ -22,10 +24,6 @@ jobs:
         with:
           node-version: '20'
       - run: npm test
-      - uses: actions/upload-pages-artifact@v5
-        if: github.ref == 'refs/heads/main'
-        with:
-          path: dist
 
   ci:
     runs-on: ubuntu-24.04
@@ -46,9 +44,50 @@ jobs:
       - uses: ./.github/actions/setup
       - run: npm test -- --ci ${{ matrix.checks }}
 
+  # The site and the file come from one build, in a job that can't write to the repository.
+  package:
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - name: Check that the tag matches the version in package.json
+        run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
+      - run: node scripts/kubarium.mjs export --single-file kubarium.html
+      - uses: actions/upload-artifact@v4
+        with:
+          name: single-file
+          path: kubarium.html
+          if-no-files-found: error
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
+
+  release:
+    needs: [quick, ci, package]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: single-file
+      - run: |
+          if gh release view "$GITHUB_REF_NAME" > /dev/null; then
+            gh release upload "$GITHUB_REF_NAME" kubarium.html --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" kubarium.html --verify-tag \
+              --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."
+          fi
+
   publish:
-    needs: [quick, ci]
-    if: github.ref == 'refs/heads/main'
+    needs: release
     runs-on: ubuntu-24.04
     concurrency: pages
     permissions:
