@@ -31,7 +31,7 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await expect(vim).toContainText('"x" 3L, 17B');
     await page.keyboard.insertText('^');
     await expect(page.locator('.monaco-editor-overlaymessage')).toContainText('Press i');
-    await type(page, '{Escape}/B\ncwdrafx{Backspace}t1{Escape}u{Control+r}:q\n');
+    await type(page, '{Escape}/B\ncwone two{Control+Alt+w}{Alt+Backspace}drafx{Backspace}t1{Escape}u{Control+r}:q\n');
     await expect(vim).toContainText('E37');
     await type(page, ':set nu <i>\n');
     await expect(vim).toContainText('E518: Unknown option: <i>');
@@ -40,7 +40,7 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await page.getByRole('button', { name: 'Continue', exact: true }).click();
     await expect(vim).toContainText('Restored your unsaved changes');
     await type(page, 'ZZcat x\n');
-    await expect(terminal).toContainText(/draft1\s*laptop/);
+    await expect(terminal).toContainText(/\[\s+c\s+draft1\s*laptop/);
   });
 
   await test.step('kubectl edit reopens an invalid edit', async () => {

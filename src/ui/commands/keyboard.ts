@@ -16,6 +16,11 @@ type Stage = 'typing' | 'mode' | 'command';
 export const TEXT_FIELDS =
   'input:not([type="checkbox"]), textarea, [contenteditable], dialog, [role="menu"], .xterm, .monaco-editor';
 
+/** Alt-Backspace and Ctrl-Alt-W stand in for Ctrl-W, which browsers reserve. AltGr-W has another `key` if it types a character. */
+export const deletesWord = ({ key, altKey, ctrlKey }: KeyboardEvent): boolean =>
+  altKey && (key === 'Backspace' || (ctrlKey && key.toLowerCase() === 'w'));
+export const CTRL_W = '\x17';
+
 const stages: Record<Stage, readonly KeyHandler[]> = { typing: [], mode: [], command: [] };
 const escapes = new WeakMap<EventTarget, () => unknown>();
 

@@ -83,7 +83,11 @@ function show(exam: Exam, offer: Paper | undefined, previousUrl: string): void {
     if (!signal.aborted) history.replaceState(null, '', oldUrl);
     return false;
   };
-  addEventListener('beforeunload', (event) => void (storage.hasUnsavedWork && event.preventDefault()), { signal });
+  // A page can't intercept Ctrl-W, which students press out of habit to delete a word.
+  const askBeforeClosing = (event: Event): void => {
+    if (exam.state.getState().cluster !== undefined || storage.hasUnsavedWork) event.preventDefault();
+  };
+  addEventListener('beforeunload', askBeforeClosing, { signal });
   if (offer === undefined) exam.resume();
   else exam.state.setState({ offer });
   home.state.setState({

@@ -15,6 +15,7 @@ const RULES = `
 - Each task has its own cluster, so files and aliases don't carry over. \`k\` is already short for \`kubectl\`.
 - Only the final state is scored, so any correct method works and partial solutions earn points. Doing something that a
   task forbids halves its score.
+- To delete a word, press Ctrl-Alt-W or Alt-Backspace, because Ctrl-W tries to close the tab.
 - This browser saves your work. The clock can't be paused, and it keeps running if you close the tab.
 `;
 

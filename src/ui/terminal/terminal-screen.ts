@@ -1,5 +1,6 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
+import { CTRL_W, deletesWord } from '../commands/keyboard.ts';
 import { reportProblem } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
 import { LineWidth } from './line-width.ts';
@@ -63,7 +64,12 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const keys = new TypeAhead(run, session, (key) => (key.startsWith(PASTED) ? pasteText(key) : take(key)));
   const wantsEscape = (): boolean =>
     line.search !== undefined || (keys.isHolding && !run.terminals.readyEditors.has(session));
-  terminal.attachCustomKeyEventHandler((event) => (event.key === 'Escape' ? wantsEscape() : isForTerminal(event)));
+  terminal.attachCustomKeyEventHandler((event) => {
+    if (!deletesWord(event)) return event.key === 'Escape' ? wantsEscape() : isForTerminal(event);
+    event.preventDefault();
+    if (event.type === 'keydown') terminal.input(CTRL_W);
+    return false;
+  });
   const write = createScreenWriter((text, done) => terminal.write(text, done));
   let line: LineState = run.terminals.typed.get(session) ?? EMPTY_LINE;
   let prompt = PROMPT;

@@ -1,5 +1,6 @@
 // Keys reach vim as a terminal encodes them, so those typed ahead and those typed into the editor share one queue.
 import { PASTED } from '../../../lib/line-editor.ts';
+import { CTRL_W, deletesWord } from '../../commands/keyboard.ts';
 
 const SPECIAL_KEYS: readonly (readonly [browser: string, terminal: string, vim: string])[] = [
   ['Escape', '\x1b', '<Esc>'],
@@ -20,8 +21,10 @@ const SPECIAL_KEYS: readonly (readonly [browser: string, terminal: string, vim: 
 ];
 
 /** Undefined: the key is the browser's, such as F5, Shift+Tab or Ctrl+Shift+V. */
-export function encodeKey({ key, ctrlKey, altKey, metaKey, shiftKey, isComposing }: KeyboardEvent): string | undefined {
+export function encodeKey(event: KeyboardEvent): string | undefined {
+  const { key, ctrlKey, altKey, metaKey, shiftKey, isComposing } = event;
   if (metaKey || isComposing || (shiftKey && (key === 'Tab' || key === 'Insert'))) return undefined;
+  if (deletesWord(event)) return CTRL_W;
   const special = SPECIAL_KEYS.find(([name]) => name === key);
   if (special !== undefined) return special[1];
   // Windows reports AltGr as Ctrl+Alt.
