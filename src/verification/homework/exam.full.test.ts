@@ -23,11 +23,16 @@ it('writes partial credit for an exam into a copy of the gradebook, and a provis
   writeFileSync(gradebook, original);
   writeFileSync(join(folder, 'a.json'), submission.replaceAll('"abc123"', `"${BUILD}"`));
   writeFileSync(join(folder, 'b.json'), submission.replace('a@example', 'twin@example'));
+  const replays: Record<string, ReturnType<typeof gradeWork>> = {};
   const grade = (...flags: string[]) =>
     gradeFiles([folder, '--gradebook', gradebook, ...flags], {
       size: 1,
       // Rewording the task shouldn't outdate the fixture.
-      grade: (task) => gradeWork({ ...task, work: { ...task.work, lessonHash: lessonHash(task.text) } }),
+      grade: (task) =>
+        (replays[String(task.work.recording.build)] ??= gradeWork({
+          ...task,
+          work: { ...task.work, lessonHash: lessonHash(task.text) },
+        })),
     });
   await expect(grade('--csv', gradebook)).rejects.toThrow('would overwrite');
   await expect(grade('--column', 'Quiz')).rejects.toThrow('--column:\n  Lab (8)\n  Midterm (9)');
