@@ -3,7 +3,19 @@ import { expect, test } from '@playwright/test';
 import { assignmentText } from '../src/course/homework/assignment.ts';
 import { seal } from '../src/lib/sealed-text.ts';
 import { pasteLine } from './cluster-page.ts';
-import { openTask, press, readScores, reviewOf, runCommand, startExam, statement, taskButtons } from './exam-page.ts';
+import {
+  finishExam,
+  openTask,
+  press,
+  readScores,
+  reviewOf,
+  runCommand,
+  startExam,
+  statement,
+  taskButtons,
+  taskReady,
+} from './exam-page.ts';
+import { serveDist } from './serve-dist.ts';
 
 const QUIZ = assignmentText({
   title: 'Quiz',
@@ -12,10 +24,13 @@ const QUIZ = assignmentText({
   askFor: 'id',
 });
 
-test('an assigned exam survives a reload, ends on time, and is scored and submitted', async ({ page, context }) => {
+test.use({ serviceWorkers: 'allow' });
+
+test('an assigned exam survives an outage and a reload, ends on time, and is submitted', async ({ page, context }) => {
+  const server = await serveDist('/exam/');
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
-  await page.goto(`./#assignment=${seal(QUIZ)}&placement=in-thread`);
+  await page.goto(`${server.url}#assignment=${seal(QUIZ)}&placement=in-thread`);
   await page.getByLabel('Your name').fill('Student A');
   await page.getByLabel('student ID').fill('1001');
   await page.keyboard.press('Enter');
@@ -23,11 +38,15 @@ test('an assigned exam survives a reload, ends on time, and is scored and submit
   const start = Date.now();
   await page.clock.setFixedTime(start);
   const [first = '', second = ''] = await startExam(page);
+  server.close();
   await openTask(page, second);
   const [namespace, account] = await statement(page).getByRole('button').allTextContents();
   await runCommand(page, `k -n ${namespace} create sa ${account}; fault power-off worker-1`);
   await expect(page.locator('.xterm-rows')).toContainText("faults aren't available");
   await expect(page.locator('[data-target], [data-story], [data-follow]')).toHaveCount(0);
+  await page.keyboard.type('echo one two three');
+  for (const key of ['Control+Alt+w', 'Alt+Backspace', '4', 'Enter']) await page.keyboard.press(key);
+  await expect(page.locator('.xterm-rows')).toContainText(/echo one 4\s*one 4\s*laptop/);
   await press(page, 'Flag');
   await pasteLine(page, 'nano notes.txt');
   await page.locator('.monaco-editor').click();
@@ -37,7 +56,13 @@ test('an assigned exam survives a reload, ends on time, and is scored and submit
   await expect(page.locator('.view-lines')).toHaveText('unfinished');
 
   await page.clock.setFixedTime(start + 10 * 60_000);
+  const questions: string[] = [];
+  page.on('dialog', (dialog) => {
+    questions.push(dialog.type());
+    void dialog.accept();
+  });
   await page.reload();
+  expect(questions).toEqual(['beforeunload']);
   await expect(page.getByRole('timer')).toHaveText('0:20:00');
   await expect(taskButtons(page).last()).toHaveAccessibleName(/flagged/);
   await expect(page.locator('.view-lines')).toHaveText('unfinished');
@@ -69,4 +94,25 @@ test('an assigned exam survives a reload, ends on time, and is scored and submit
   expect(await readScores(otherTab)).toEqual(scores);
   await expect(page.getByText('This exam is open in another tab')).toBeVisible();
   expect(errors).toEqual([]);
+});
+
+test('a failed download names its cause, and the exam can start anyway @sweep', async ({ page }) => {
+  const server = await serveDist('/exam/');
+  server.pause(true, /licenses/);
+  await page.goto(`${server.url}#exam=ckad&seed=1`);
+  await expect(page.getByRole('alert')).toContainText("The server isn't responding.");
+  await expect(page.getByRole('timer')).toHaveCount(0);
+  await press(page, 'Start anyway');
+  await taskReady(page);
+  server.close();
+});
+
+test("without a service worker, an exam continues from the browser's cache @sweep", async ({ page, context }) => {
+  // Plain HTTP has no such property.
+  await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'serviceWorker'));
+  await page.goto('./#exam=ckad&seed=1');
+  await expect(page.getByRole('main')).toContainText("can't keep an offline copy");
+  await context.setOffline(true);
+  await startExam(page);
+  expect((await finishExam(page)).total).toBe('0% · Not passed');
 });

@@ -1,4 +1,5 @@
 // The page's service worker: after the first visit Kubarium opens without a network.
+// Where service workers aren't allowed, an exam runs this script as an ordinary worker, which fills the browser's HTTP cache.
 import type { Step, StepResult } from '../src/ui/saved-work/offline.ts';
 
 // It is a classic script, so it imports no code: vite.config.ts writes these in front of it.
@@ -22,7 +23,7 @@ interface MessageEvent extends ExtendableEvent {
   readonly ports: readonly MessagePort[];
 }
 interface ServiceWorker {
-  readonly registration: { readonly scope: string };
+  readonly registration?: { readonly scope: string };
   readonly clients: {
     claim(): Promise<void>;
     matchAll(options: { type: 'window'; includeUncontrolled: true }): Promise<readonly { readonly url: string }[]>;
@@ -34,7 +35,7 @@ interface ServiceWorker {
 }
 declare const self: ServiceWorker;
 
-const { scope } = self.registration;
+const scope = self.registration?.scope ?? new URL('.', location.href).href;
 /** Other copies of Kubarium may live under other paths of the same origin. */
 const OURS = `kubarium ${scope} `;
 const CACHE = `${OURS}${BUILD}`;
@@ -50,7 +51,10 @@ self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 /** Pages wait in line, so that no file is copied twice. */
 let keeping = Promise.resolve();
-self.addEventListener('message', (event) => event.waitUntil((keeping = keeping.then(() => keepForPage(event)))));
+self.addEventListener('message', (event) => {
+  keeping = keeping.then(() => keepForPage(event));
+  if (self.registration) event.waitUntil(keeping);
+});
 self.addEventListener('fetch', (event) => {
   const { method, mode, url } = event.request;
   if (method !== 'GET' || !url.startsWith(scope)) return;
@@ -67,14 +71,36 @@ async function install(): Promise<void> {
 }
 
 async function keepForPage({ data, ports: [page] }: MessageEvent): Promise<void> {
-  const result = await takeStep('bytes' in data ? data : { loaded: data, bytes: 0 }).catch(
+  const take = self.registration ? takeStep : fillBrowserCache;
+  const result = await take('bytes' in data ? data : { loaded: data, bytes: 0 }).catch(
     // The server does not answer, or the storage is full. The page says so, and tries again later.
-    (): StepResult => ({ state: 'failed', bytes: 0, part: 0 }),
+    (error: Error): StepResult => ({ state: 'failed', bytes: 0, part: 0, cause: causeOf(error) }),
   );
   page?.postMessage('bytes' in data ? result : result.state);
 }
 
+function causeOf({ name, message }: Error): string {
+  if (name === 'QuotaExceededError') return "The browser's storage is full.";
+  return name === 'TypeError' ? "The server isn't responding." : message;
+}
+
+const unfetched = [...URLS];
+
+async function fillBrowserCache({ bytes: maxBytes }: Step): Promise<StepResult> {
+  let bytes = 0;
+  const download = async (): Promise<void> => {
+    for (let url; bytes < maxBytes && (url = unfetched.pop()) !== undefined;) {
+      const { byteLength } = await (await load(url)).arrayBuffer();
+      bytes += byteLength;
+    }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, download));
+  return { state: unfetched.length === 0 ? 'whole' : 'loaded', bytes, part: 1 - unfetched.length / URLS.size };
+}
+
 async function takeStep({ loaded, bytes: maxBytes }: Step): Promise<StepResult> {
+  // After a forced reload, the page bypasses this worker. One that is still waiting can't claim it, but does so when it activates.
+  await self.clients.claim().catch(() => undefined);
   const unkept = await lacking(loaded.filter((url) => URLS.has(url)));
   if (unkept.length > 0) {
     // The page began without this worker. It does not know which files its own workers have loaded, but the browser's cache does.
@@ -131,7 +157,7 @@ async function loadFromBrowserCache(url: string): Promise<Response | undefined> 
 
 async function load(url: string): Promise<Response> {
   const response = await fetch(url, { cache: isAsset(url) ? 'default' : 'no-cache' });
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  if (!response.ok) throw new Error(`The server returned ${response.status} for ${url}.`);
   return response;
 }
 

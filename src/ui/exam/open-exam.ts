@@ -3,12 +3,14 @@ import { createElement } from 'react';
 import { EXAM_NAMES } from '../../course/exam/curricula.ts';
 import { closeDrill } from '../drill/open-drill.ts';
 import { keyOf } from '../homework/student-work.ts';
+import { useOfflineCopy } from '../saved-work/offline.ts';
 import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { AttemptStorage } from './attempt-storage.ts';
 import { parseAttempt, practicePaper, tasksOf, type Paper } from './attempt.ts';
+import { downloadExam } from './download.ts';
 import { ExamScreen } from './exam-screen.tsx';
 import { Exam } from './exam.ts';
 
@@ -90,6 +92,7 @@ function show(exam: Exam, offer: Paper | undefined, previousUrl: string): void {
   addEventListener('beforeunload', askBeforeClosing, { signal });
   if (offer === undefined) exam.resume();
   else exam.state.setState({ offer });
+  if (useOfflineCopy.getState().isWanted) void downloadExam();
   home.state.setState({
     screen: { View: (props) => createElement(ExamScreen, { ...props, exam, leave }), onNavigate },
   });

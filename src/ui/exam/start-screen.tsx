@@ -1,9 +1,10 @@
-import type { ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { PASS_PERCENT } from '../../course/exam/curricula.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import app from '../widgets/app.module.css';
 import { examOf, type Paper } from './attempt.ts';
+import { downloadExam, useDownload, type Download } from './download.ts';
 import css from './exam.module.css';
 import type { Exam } from './exam.ts';
 import { Button, TaskText } from './parts.tsx';
@@ -15,13 +16,30 @@ const RULES = `
 - Each task has its own cluster, so files and aliases don't carry over. \`k\` is already short for \`kubectl\`.
 - Only the final state is scored, so any correct method works and partial solutions earn points. Doing something that a
   task forbids halves its score.
-- To delete a word, press Ctrl-Alt-W or Alt-Backspace, because Ctrl-W tries to close the tab.
+- To delete a word, press Ctrl-Alt-W or Alt-Backspace, because Ctrl-W can close the tab.
 - This browser saves your work. The clock can't be paused, and it keeps running if you close the tab.
 `;
+
+const DOWNLOAD_STATUS: Partial<Record<Download['state'], string>> = {
+  idle: 'Starting first downloads the rest of Kubarium, in case you lose your connection.',
+  loading: 'Downloading the exam, in case you lose your connection.',
+  kept: 'The exam is downloaded, so it will continue if you lose your connection.',
+  cached: "The exam is downloaded, but this browser can't keep an offline copy here, so stay connected if you can.",
+};
 
 export function StartScreen({ exam, paper }: { readonly exam: Exam; readonly paper: Paper }): ReactNode {
   const { attempt, unreadable } = useStore(exam.state);
   const earlier = attempt?.endedAt === undefined ? 'unfinished exam' : 'last review';
+  const { state, part, cause } = useDownload();
+  const [isStarting, setIsStarting] = useState(false);
+  const isWaiting = isStarting && state === 'loading';
+  useEffect(() => {
+    if (isStarting && ['kept', 'cached', 'unneeded'].includes(state)) exam.start(paper);
+  }, [isStarting, state, exam, paper]);
+  const start = (): void => {
+    setIsStarting(true);
+    void downloadExam();
+  };
   return (
     <main className={css.sheet}>
       <h2>
@@ -46,11 +64,20 @@ export function StartScreen({ exam, paper }: { readonly exam: Exam; readonly pap
         </p>
       )}
       {attempt && <p>Starting replaces your {earlier}.</p>}
+      <p role="status">{isWaiting ? 'The clock will start when the download has finished.' : DOWNLOAD_STATUS[state]}</p>
+      {state === 'failed' && (
+        <p className={app.problem} role="alert">
+          <b>The exam couldn't be downloaded.</b> {cause} You can start anyway, but a task may stop if it can't reach
+          the server.
+        </p>
+      )}
       <div className={css.buttons}>
-        <Button isMain onClick={() => exam.start(paper)}>
-          Start
+        <Button isMain aria-disabled={isWaiting} onClick={start}>
+          {state === 'failed' ? 'Retry and start' : isWaiting ? 'Starting…' : 'Start'}
         </Button>
+        {(isWaiting || state === 'failed') && <Button onClick={() => exam.start(paper)}>Start anyway</Button>}
         {attempt && <Button onClick={() => exam.resume()}>Open your {earlier}</Button>}
+        {state === 'loading' && <progress aria-label="Download" value={part} />}
       </div>
     </main>
   );

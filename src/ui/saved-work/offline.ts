@@ -20,6 +20,8 @@ export interface StepResult {
   readonly bytes: number;
   /** The kept part of the build's files, from 0 to 1. */
   readonly part: number;
+  /** Why the step failed. */
+  readonly cause?: string;
 }
 
 /** Milliseconds after the boot. The random part keeps the students of a class apart. */
@@ -31,6 +33,7 @@ const STEP_BYTES = 400_000;
 const HURRIED_STEP_BYTES = 4_000_000;
 /** Milliseconds after a step that has failed, or has got no answer. */
 const RETRY = 180_000;
+const NO_RESPONSE = "The server isn't responding.";
 const CHOICE = 'offline';
 
 export interface OfflineCopy {
@@ -59,6 +62,9 @@ export function chooseOffline(isWanted: boolean, pace: OfflineCopy['pace'] = 'sl
   void step();
 }
 
+const scriptUrl = (): URL => new URL('offline.js', document.baseURI);
+const loadedFiles = (): string[] => performance.getEntriesByType('resource').map(({ name }) => name);
+
 let isStarted = false;
 
 /** Keeps the page for visits without a network. Needs a build, and a browser that allows service workers here. */
@@ -68,7 +74,7 @@ export function keepForOffline(): void {
   const { serviceWorker } = navigator;
   const begin = (): void => {
     // The page also works without a service worker. "Files" then says that there is no copy.
-    serviceWorker.register(new URL('offline.js', document.baseURI)).catch(() => undefined);
+    serviceWorker.register(scriptUrl()).catch(() => undefined);
     void step();
   };
   begin();
@@ -104,6 +110,48 @@ async function step(): Promise<void> {
     if (last.state === 'loaded' && bytes > 0)
       own.timer = stepAfter(pace === 'slow' ? (1_000 * last.bytes) / BYTES_PER_SECOND : 0);
   };
-  const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
-  active?.postMessage({ loaded, bytes } satisfies Step, [port2]);
+  active?.postMessage({ loaded: loadedFiles(), bytes } satisfies Step, [port2]);
+}
+
+/**
+ * Downloads the whole build at full speed, without changing the user's choice. `cached`: it is only in the HTTP cache, where files
+ * can expire. Throws an error that names the cause.
+ */
+export async function downloadBuild(onProgress: (part: number) => void): Promise<'kept' | 'cached'> {
+  // Plain HTTP has no service workers, and a browser's settings can block them.
+  const worker = (await newestServiceWorker().catch(() => undefined)) ?? new Worker(scriptUrl());
+  try {
+    for (let isWhole = false; !isWhole;) {
+      const { state, part, cause } = await hurriedStep(worker);
+      if (state === 'failed') throw new Error(cause ?? NO_RESPONSE);
+      onProgress(part);
+      isWhole = state === 'whole';
+    }
+    return worker instanceof Worker ? 'cached' : 'kept';
+  } finally {
+    if (worker instanceof Worker) worker.terminate();
+  }
+}
+
+/** An older one would report on its own build. */
+async function newestServiceWorker(): Promise<ServiceWorker | null> {
+  const registration = await navigator.serviceWorker.register(scriptUrl());
+  // Without a network, the copy may be whole already.
+  if (registration.active) await registration.update().catch(() => undefined);
+  const { installing } = registration;
+  if (installing === null) return registration.waiting ?? registration.active;
+  await new Promise((resolve) => installing.addEventListener('statechange', resolve));
+  return installing.state === 'redundant' ? null : installing;
+}
+
+function hurriedStep(worker: Worker | ServiceWorker): Promise<StepResult> {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise<StepResult>((resolve, reject) => {
+    const fail = (): void => reject(new Error(NO_RESPONSE));
+    setTimeout(fail, RETRY);
+    worker.onerror = fail;
+    port1.onmessage = ({ data }: MessageEvent<StepResult | string>) =>
+      typeof data === 'string' ? fail() : resolve(data);
+    worker.postMessage({ loaded: loadedFiles(), bytes: HURRIED_STEP_BYTES } satisfies Step, [port2]);
+  }).finally(() => port1.close());
 }
