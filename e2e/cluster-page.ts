@@ -52,7 +52,7 @@ const BOOT_TIMEOUT = 540_000;
 /** Until every node is Ready, the run goes at full speed. */
 export async function booted(page: Page): Promise<void> {
   const status = () =>
-    page.evaluate(async () => (await window.kubarium.session()?.status()) ?? { running: false, speed: 0 });
+    page.evaluate(async () => (await window.kubarium?.session()?.status()) ?? { running: false, speed: 0 });
   await expect.poll(status, { timeout: BOOT_TIMEOUT, intervals: [200] }).toMatchObject({ running: true, speed: 1 });
 }
 

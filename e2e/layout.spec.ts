@@ -181,7 +181,7 @@ test('Work has the editor beside the terminal, which never both clips and wraps 
 });
 
 /** The last two are 1280×720 and 1024×768 at 150 % zoom. */
-const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '390x844'];
+const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '650x465', '390x844'];
 
 for (const theme of ['light', 'dark'])
   test(`nothing is cut, nothing scrolls at any size, and the page passes the accessibility rules, ${theme}`, async () => {

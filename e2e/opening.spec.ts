@@ -1,16 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import { boxOf, choose } from './cluster-page.ts';
 import { pauseRun } from './session.ts';
 import { visibleWords } from './visible-words.ts';
 
 const PICTURES = process.env['PICTURES'];
+/** What a first visit may download until the shop is serving: the measured figures plus 10%. */
+const MAX_REQUESTS = 180;
+const MAX_GZIP_BYTES = 1_755_000;
 
 test('an address without parameters opens a shop with visitors and one invitation @quick', async ({ page }) => {
+  const requested = new Set<string>();
+  page
+    .context()
+    .on('request', (request) => requested.add(new URL(request.url()).pathname.replace(/\/$/, '/index.html')));
   await page.goto('./');
   const line = page.getByRole('region', { name: 'story' }).getByRole('region', { name: 'example' });
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByRole('group', { name: 'requests' })).toHaveText('100% served');
+  const bytes = [...requested].reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
+  console.log(`Until the shop is serving: ${requested.size} requests, ${bytes} bytes with gzip`);
+  expect(requested.size).toBeLessThanOrEqual(MAX_REQUESTS);
+  expect(bytes).toBeLessThanOrEqual(MAX_GZIP_BYTES);
   const log = page.getByRole('region', { name: 'etcd log' });
   await expect(log).toContainText('Deployment shop 6 available');
   await expect(log.getByRole('row').filter({ hasNotText: 'shop' })).toHaveCount(0);

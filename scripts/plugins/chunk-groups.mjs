@@ -1,5 +1,5 @@
 // By default, every combination of lazy imports gets its own chunk, so a worker would start from up to 180 tiny files. This plugin groups
-// the modules that pages and workers load at startup by who uses them. It leaves all other modules to the bundler.
+// the modules that the main page and the workers load at startup by who uses them. It leaves all other modules to the bundler.
 
 /** index.html imports these one after the other, and each must run before the next one's code loads. So they count as entries. */
 const STAGE = /\/src\/ui\/(?:single-file\/prepare\.ts|frame\/start\.tsx)$/;
@@ -32,9 +32,8 @@ function groupByUsers(modules) {
   const groups = new Map();
   for (const id of ids) {
     const eagerUsers = entries.filter(({ eager }) => eager.has(id)).map((entry) => entry.id);
-    if (isEntry(id) || eagerUsers.length === 0) continue;
+    if (isEntry(id) || eagerUsers.every((user) => user.endsWith('.html'))) continue;
     const users = entries.filter(({ all }) => all.has(id)).map((entry) => entry.id);
-    if (users.length === 1 && users[0].endsWith('.html')) continue;
     const key = `${eagerUsers} ${users}`;
     if (!groups.has(key)) groups.set(key, { eagerUsers, rank: eagerUsers.length + users.length, ids: [] });
     groups.get(key).ids.push(id);

@@ -8,6 +8,7 @@ import { skipOnWindows } from '../lib/posix.testing.ts';
 import { kubeconfigCommand } from '../gateway/kubeconfig.ts';
 import { listenLocally } from '../gateway/listen.ts';
 import { createPageServer } from '../gateway/page-server.ts';
+import { contentsOf } from '../lib/carried-contents.ts';
 import { main } from './cli.ts';
 
 const INDEX = '<title>Kubarium</title>';
@@ -83,6 +84,24 @@ describe('the command kubarium', () => {
     writeFileSync(join(site, 'index.html'), 'Our school');
     expect(await kubarium('export', site)).toContain('contains other files');
     expect(readFileSync(join(site, 'index.html'), 'utf8')).toBe('Our school');
+  });
+
+  it('exports one file or a package with checked contents, and overwrites only its own exports', async () => {
+    const earlier = 'src/ui/single-file/fixtures/file-1.html';
+    const assignment = 'src/verification/recordings/0.9.0/assignment.json';
+    writeFileSync(join(root, 'dist', 'kubarium.html'), readFileSync(earlier));
+    const [html, zip] = [join(root, 'week.html'), join(root, 'week.zip')];
+    expect(await kubarium('export', '--single-file', html, '--with', earlier)).toContain('opens on your lesson');
+    await kubarium('export', '--single-file', html, '--with', assignment);
+    expect(contentsOf(readFileSync(html, 'utf8'))).toMatchObject({
+      kind: 'assignment',
+      text: readFileSync(assignment, 'utf8'),
+    });
+    for (let i = 0; i < 2; i++)
+      expect(await kubarium('export', '--scorm', zip, '--with', html)).toContain(`Wrote ${zip}`);
+    expect(await kubarium('export', '--scorm', zip, '--with', earlier)).toContain('needs --with and an assignment');
+    expect(await kubarium('export', '--single-file', html, '--with', 'package.json')).toContain('not a saved run');
+    expect(await kubarium('export', '--single-file', zip)).toContain('is not an earlier export');
   });
 
   it.each([

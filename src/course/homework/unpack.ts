@@ -2,6 +2,7 @@
 import { concatBytes } from '@noble/hashes/utils.js';
 import { Inflate } from 'fflate';
 import { decodeText } from '../../lib/decode-text.ts';
+import { dataOf } from '../../lib/carried-contents.ts';
 import { HomeworkError } from './fields.ts';
 import { MAX_HAND_IN } from './hand-in.ts';
 import { zipEntries, type ZipEntry } from './zip-directory.ts';
@@ -46,7 +47,7 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 function textOf(file: string, bytes: Uint8Array): Unpacked {
   if (bytes.length > MAX_HAND_IN) return { file, problem: TOO_LARGE };
   if (isZip(bytes)) return { file, problem: 'Nested ZIPs are not supported. Extract this one first.' };
-  return { file, text: decodeText(bytes) };
+  return { file, text: dataOf(decodeText(bytes)) };
 }
 
 function unzip(name: string, bytes: Uint8Array): Unpacked[] {

@@ -1,10 +1,14 @@
 import { openDB, type IDBPDatabase } from 'idb';
 import { createStore } from 'zustand';
 import { messageOf } from '../session/messages.ts';
+import { storageName } from '../base/remembered.ts';
 import { attemptText, type Attempt } from './attempt.ts';
 
-const DATABASE = 'kubarium-exams';
+const DATABASE = storageName('kubarium-exams');
 const STORE = 'attempts';
+
+/** The attempt that was saved last, for a SCORM package to report. */
+export const savedAttempt = createStore<Attempt | undefined>()(() => undefined);
 
 interface StorageState {
   /** Why the last read or write failed. */
@@ -56,6 +60,7 @@ export class AttemptStorage {
   save(attempt: Attempt): void {
     this.#pending = attempt;
     this.#writing ??= this.#flush();
+    savedAttempt.setState(attempt, true);
   }
 
   async delete(): Promise<void> {

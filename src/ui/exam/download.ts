@@ -3,9 +3,10 @@ import { create } from 'zustand';
 import { downloadBuild } from '../saved-work/offline.ts';
 import { messageOf } from '../session/messages.ts';
 import { checkForUpdate, useUpdate } from '../session/update.ts';
+import { singleFile } from '../base/single-file.ts';
 
-/** The development server has no build to download. */
-const NEEDS_DOWNLOAD = import.meta.env.PROD;
+/** The development server has no build to download, and the single file contains all of it. */
+const NEEDS_DOWNLOAD = import.meta.env.PROD && !singleFile;
 
 /**
  * - `idle`: not started, because the device asks before large downloads.

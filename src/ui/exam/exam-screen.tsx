@@ -5,7 +5,9 @@ import { counted } from '../../observe/selectors/words.ts';
 import { Logo } from '../base/icons.tsx';
 import type { ScreenProps } from '../session/page.ts';
 import app from '../widgets/app.module.css';
-import { NoticeArea } from '../widgets/notice-area.tsx';
+import { NoticeArea, Notices } from '../widgets/notice-area.tsx';
+import { PlatformCard } from '../homework/platform-status.tsx';
+import { FullScreenButton } from '../widgets/full-screen.tsx';
 import type { Attempt } from './attempt.ts';
 import css from './exam.module.css';
 import type { Exam } from './exam.ts';
@@ -54,6 +56,7 @@ export function ExamScreen({ exam, leave, terminal, children }: Props): ReactNod
           ) : (
             <Button onClick={leave}>Leave</Button>
           )}
+          <FullScreenButton className={app.button} />
         </header>
         {problem !== undefined && (
           <p className={app.problem} role="alert">
@@ -61,6 +64,11 @@ export function ExamScreen({ exam, leave, terminal, children }: Props): ReactNod
           </p>
         )}
         {content()}
+        {cluster && (
+          <Notices>
+            <PlatformCard />
+          </Notices>
+        )}
         {!watched && <NoticeArea />}
       </div>
     </>

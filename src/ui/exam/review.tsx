@@ -7,6 +7,7 @@ import { dated } from '../homework/student-work.ts';
 import { slugOf } from '../homework/titles.ts';
 import { reportUnexpected } from '../session/problems.ts';
 import { download } from '../widgets/modal.tsx';
+import { PlatformStatus, usePlatformOf } from '../homework/platform-status.tsx';
 import {
   examOf,
   hasProvisionalScore,
@@ -120,21 +121,28 @@ function Scores({ attempt }: Pick<Props, 'attempt'>): ReactNode {
 
 /** Available while scoring is still running, because the teacher's grader replays the work itself. */
 function Submission({ exam, attempt, leave }: Props): ReactNode {
+  const isReported = usePlatformOf(attempt.assignment).score !== undefined;
   const save = (): void => {
     const text = handInText(dated({ ...attempt, works: attempt.answers.map(({ saved }) => saved?.work ?? null) }));
     download(`${slugOf(attempt.assignment.title)}-${slugOf(attempt.name)}.hand-in.json`, text, 'application/json');
   };
   return (
     <section className={css.submission} aria-label="Submission">
+      <PlatformStatus assignment={attempt.assignment} />
       <p>
-        <b>Give your submission to your teacher.</b> Kubarium doesn't send it for you. The file contains your name
+        {!isReported && (
+          <>
+            <b>Give your submission to your teacher.</b> Kubarium doesn't send it for you.{' '}
+          </>
+        )}
+        The file contains your name
         {attempt.studentId !== undefined && ', your ID'} and everything you typed.
       </p>
       <div className={css.buttons}>
         <Button isMain onClick={save}>
           Download submission
         </Button>
-        {!attempt.answers.some(needsScoring) && (
+        {!isReported && !attempt.answers.some(needsScoring) && (
           <ConfirmButton
             label="Delete from this browser"
             onConfirm={() => void exam.storage.delete().then(leave, reportUnexpected)}

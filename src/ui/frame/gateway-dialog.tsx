@@ -32,7 +32,7 @@ export function GatewayDialog(): ReactNode {
 function sentence(gateway: GatewayLinkState): string {
   switch (gateway.kind) {
     case 'none':
-      return 'This is a static page, and kubectl needs a server to connect to. To use your own kubectl, helm or client libraries, serve the page with the kubarium command, or with npm start in a checkout.';
+      return 'This is a static page, and kubectl needs a server to connect to. To use your own kubectl, helm or client libraries, or to lead a live class, serve the page with the kubarium command, or with npm start in a checkout.';
     case 'without':
       return 'This run was started without kubectl access. Start a new run to connect.';
     case 'connecting':

@@ -21,6 +21,7 @@ import { DropZone } from '../files/drop-zone.tsx';
 import { FilesDialog } from '../files/files-dialog.tsx';
 import type { Picked } from '../files/user-files.ts';
 import { GradesCard } from '../homework/grades-card.tsx';
+import { PlatformCard } from '../homework/platform-status.tsx';
 import css from '../widgets/keeping.module.css';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
@@ -74,6 +75,7 @@ export function Keeping(): ReactNode {
         {!isGuest && <ContinueCard />}
         {!isGuest && <StorageCard />}
         <GradesCard />
+        {!isGuest && dialog !== 'homework' && <PlatformCard />}
         <InvitationCard />
         <DifferenceCard />
         {hangs ? <HangCard /> : replaying && <ReplayCard />}

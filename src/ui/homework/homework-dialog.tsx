@@ -11,8 +11,10 @@ import { counted } from '../../observe/selectors/words.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { dataOf } from '../../lib/carried-contents.ts';
 import css from './homework.module.css';
 import { openAssignment, openItem } from './open-assignment.ts';
+import { PlatformStatus, usePlatformOf } from './platform-status.tsx';
 import {
   addWork,
   dated,
@@ -105,7 +107,9 @@ function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const all = useHomework((state) => state.all);
   const page = usePage();
   const run = useRun();
-  const [name, setName] = useState('');
+  const { studentName, warning } = usePlatformOf(assignment);
+  const [typedName, setName] = useState('');
+  const name = studentName ?? typedName;
   const [studentId, setId] = useState<string>();
   const { exam, askFor } = assignment;
   const begun = [...all.values()].filter((one) => assignmentId(one.assignment) === assignmentId(assignment));
@@ -125,11 +129,18 @@ function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
     >
       <p>{introductionOf(assignment)}</p>
       <Stored handIns={begun} />
-      <TextField label="Your name" autoComplete="name" onText={setName} />
+      {warning && <p className={app.problem}>{warning}</p>}
+      <TextField
+        label="Your name"
+        autoComplete="name"
+        defaultValue={studentName}
+        readOnly={Boolean(studentName)}
+        onText={setName}
+      />
       {askFor && (
         <TextField label={`Your ${ID_LABELS[askFor]}`} type={askFor === 'email' ? 'email' : 'text'} onText={setId} />
       )}
-      <p>
+      <p hidden={Boolean(studentName)}>
         Use the name your teacher knows you by. It determines your variant of each {exam ? 'task' : 'lesson'}, so you
         can't change it later.
       </p>
@@ -196,6 +207,7 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
           </li>
         ))}
       </ol>
+      <PlatformStatus assignment={assignment} />
       {assignment.scoring && <p>{costsOf(assignment.scoring)}</p>}
       <p role="status">
         {saved === undefined
@@ -220,6 +232,8 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
 function Delete({ handIn }: { readonly handIn: HandIn }): ReactNode {
   const run = useRun();
   const [isAsked, setIsAsked] = useState(false);
+  // The platform would restore the work, and each of its students has separate storage anyway.
+  if (usePlatformOf(handIn.assignment).score !== undefined) return null;
   const remove = (): void => {
     const { player } = usePlayer.getState();
     if (player?.opening.homework !== undefined) player.close();
@@ -237,7 +251,7 @@ function All(): ReactNode {
   const run = useRun();
   const all = useHomework((state) => state.all);
   const take = async (text: string): Promise<void> => {
-    if (!isHandIn(text)) return openAssignment(page, text);
+    if (!isHandIn(text)) return openAssignment(page, dataOf(text));
     const handIn = parseOwnHandIn(text);
     if (handIn.assignment.exam) throw new Error("A submitted exam can't be continued. Open it under Grade homework.");
     await addWork(withoutOutdated(handIn, all.get(keyOf(handIn))));
@@ -253,7 +267,7 @@ function All(): ReactNode {
       <div className={`${app.row} ${css.tools}`}>
         <FileButton
           label="Open a file"
-          accept=".json"
+          accept=".json,.html"
           maxBytes={MAX_HAND_IN}
           take={(text) => void take(text).catch((error: unknown) => complain(run, error))}
         />

@@ -32,6 +32,11 @@ export async function openAssignment(page: Page, text: string): Promise<void> {
   showDialog(page);
 }
 
+export function showHomework(page: Page, handIn: HandIn): void {
+  useHomework.setState({ offered: undefined, shown: keyOf(handIn) });
+  showDialog(page);
+}
+
 /** Opens `#assignment=…`, or after a reload `#homework=KEY&item=N`. */
 export async function openHomeworkAddress(page: Page, words: URLSearchParams): Promise<void> {
   const [sealed, key] = [words.get('assignment'), words.get('homework') ?? ''];

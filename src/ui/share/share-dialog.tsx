@@ -78,7 +78,8 @@ export function ShareDialog(): ReactNode {
           </p>
         )}
         <p className={css.part}>
-          To hand out Kubarium itself, save it as one HTML file that works without a server or a network.
+          To hand out Kubarium itself, save it as one HTML file that works without a server or a network. Only live
+          classes and your own kubectl need the kubarium command.
         </p>
         <div className={css.buttons}>
           <ExportButton

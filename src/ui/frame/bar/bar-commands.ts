@@ -30,14 +30,6 @@ const EMPTY_CLUSTER: Command = {
   },
 };
 
-export const FULL_SCREEN: Command = {
-  name: 'Enter or leave full screen',
-  label: 'Full screen',
-  applies: () => document.fullscreenEnabled,
-  act: () =>
-    void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen()),
-};
-
 const contents = singleFile?.contents ?? '';
 const REOPEN: Command = {
   name: "Reopen this file's contents",
@@ -64,7 +56,7 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
     },
   ],
   [REOPEN, opens('Saved runs', 'saved'), opens('Branches', 'branches'), opens('Grade homework', 'grades')],
-  [opens('New cluster', 'reset'), EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads'), FULL_SCREEN],
+  [opens('New cluster', 'reset'), EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads')],
 ];
 
 export const THEME: Command = {

@@ -6,9 +6,10 @@ import { CommandMenu } from '../../commands/command-menu.tsx';
 import { useCommandContext } from '../../commands/registry.ts';
 import { useRelease } from '../../session/use-release.ts';
 import { useRunState, useTrace } from '../../session/use-run.ts';
-import { useIsPhone } from '../../widgets/panes/phone.ts';
+import { useIsPhone, useMediaQuery } from '../../widgets/panes/phone.ts';
 import { FILES, SHOW_RECORDS } from '../dock/dock-commands.ts';
-import { BAR_COMMANDS, CONNECT, FULL_SCREEN, MENU_COMMANDS, themeCommand } from './bar-commands.ts';
+import { FullScreenButton } from '../../widgets/full-screen.tsx';
+import { BAR_COMMANDS, CONNECT, MENU_COMMANDS, themeCommand } from './bar-commands.ts';
 import css from './bar.module.css';
 import { LayoutSwitch } from './switches.tsx';
 import { Transport } from './transport.tsx';
@@ -16,6 +17,7 @@ import { Transport } from './transport.tsx';
 /** The layout, the time, Undo and a few words. The menu has the rest. */
 export function Bar(): ReactNode {
   const isPhone = useIsPhone();
+  const isNarrow = useMediaQuery('(width < 52rem)') || isPhone;
   const theme = themeCommand(useTheme());
   const [ask = [], ...others] = MENU_COMMANDS;
   return (
@@ -36,12 +38,10 @@ export function Bar(): ReactNode {
         <Clients />
         {/* The controls of branches load late, and draw themselves into this element. */}
         <div id="bar-tools" className={css.branches} />
-        {!isPhone &&
+        {!isNarrow &&
           BAR_COMMANDS.map((command) => <CommandButton key={command.name} command={command} className={css.word} />)}
-        {window !== top && document.fullscreenEnabled && (
-          <CommandButton command={{ ...FULL_SCREEN, icon: 'expand' }} isIcon className={css.tool} />
-        )}
-        <CommandMenu label="Menu" groups={[isPhone ? BAR_COMMANDS : [], ask, [FILES], ...others, [theme]]} />
+        <FullScreenButton className={css.tool} />
+        <CommandMenu label="Menu" groups={[isNarrow ? BAR_COMMANDS : [], ask, [FILES], ...others, [theme]]} />
       </div>
     </header>
   );

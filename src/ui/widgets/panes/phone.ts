@@ -1,17 +1,23 @@
-import { useSyncExternalStore } from 'react';
+import { useCallback, useSyncExternalStore } from 'react';
 
 /** A phone, or a window as small. The style sheets have the same query. */
 const PHONE = '(width < 40rem), (height < 24rem)';
 
 export const isPhoneNow = (): boolean => matchMedia(PHONE).matches;
 
-function watchQuery(changed: () => void): () => void {
-  const query = matchMedia(PHONE);
-  query.addEventListener('change', changed);
-  return () => query.removeEventListener('change', changed);
+export function useMediaQuery(text: string): boolean {
+  const subscribe = useCallback(
+    (changed: () => void) => {
+      const query = matchMedia(text);
+      query.addEventListener('change', changed);
+      return () => query.removeEventListener('change', changed);
+    },
+    [text],
+  );
+  return useSyncExternalStore(subscribe, () => matchMedia(text).matches);
 }
 
-export const useIsPhone = (): boolean => useSyncExternalStore(watchQuery, isPhoneNow);
+export const useIsPhone = (): boolean => useMediaQuery(PHONE);
 
 /** The keyboard of a touch screen covers the page and does not resize it. So the page follows the visible part. */
 export function stayAboveKeyboard(): void {

@@ -1,0 +1,137 @@
+// Plays exported packages in scorm-again, an independent SCORM runtime, in the smallest frame that Moodle gives them.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
+import { unzipSync } from 'fflate';
+import { scormPackage } from '../src/course/homework/scorm-package.ts';
+import { BARE } from './cluster-page.ts';
+import { press } from './exam-page.ts';
+import { serveDist, type Served } from './serve-dist.ts';
+import { LESSON, look, save, watchProblems } from './single-file.ts';
+
+test.use({ viewport: { width: 650, height: 465 } });
+
+let server: Served;
+let launchFile: string;
+test.afterEach(() => server?.close());
+
+async function upload(page: Page, zip: Uint8Array): Promise<void> {
+  const files = unzipSync(zip);
+  for (const [name, bytes] of Object.entries(files)) writeFileSync(test.info().outputPath(name), bytes);
+  writeFileSync(
+    test.info().outputPath('index.html'),
+    '<body style="margin:0"><iframe style="display:block;border:0;width:100vw;height:100vh">',
+  );
+  launchFile = await page.evaluate(
+    (xml) => new DOMParser().parseFromString(xml, 'text/xml').querySelector('resource')?.getAttribute('href') ?? '',
+    new TextDecoder().decode(files['imsmanifest.xml']),
+  );
+  server = await serveDist('/course/', test.info().outputPath());
+}
+
+const student = (id: string) => ({ core: { student_id: id, student_name: `${id}, Student` } });
+
+/** Like Moodle, a login clears localStorage. */
+async function launch(page: Page, cmi: object) {
+  await page.goto(server.url);
+  await page.addScriptTag({ path: 'node_modules/scorm-again/dist/scorm12.js' });
+  await page.evaluate(`localStorage.clear();
+    window.API = new Scorm12API({});
+    API.loadFromJSON(${JSON.stringify({ cmi })});
+    API.on('LMSCommit', () => (window.committed = API.renderCMIToJSONObject().cmi));
+    document.querySelector('iframe').src = '${launchFile}#placement=in-thread'`);
+  return page.frameLocator('iframe').locator('body');
+}
+
+const committed = (page: Page) => page.evaluate<{ core: { score: { raw: string } } }>('window.committed');
+const expectScore = (page: Page, score: number) =>
+  expect.poll(async () => Number((await committed(page))?.core.score.raw)).toBe(score);
+
+test("a package reports its student's score, resumes on another computer, and keeps students apart", async ({
+  page,
+  browser,
+}) => {
+  await page.goto(`./${BARE}`);
+  await press(page, 'Menu');
+  await page.getByRole('menuitem', { name: 'Course' }).click();
+  await press(page, 'Make an assignment');
+  await page.getByLabel('Title').fill('Q&A <1>');
+  await page.getByLabel('The shop does not answer').check();
+  await page.getByLabel('Add a lesson file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(LESSON) });
+  await expect(page.getByLabel('A note')).toBeChecked();
+  await upload(page, readFileSync(await save(page, 'Save as SCORM')));
+
+  let frame = await launch(page, student('A'));
+  const problems = watchProblems(page);
+  const note = () => frame.getByRole('listitem').filter({ hasText: 'A note' });
+  await expect(frame.getByRole('dialog')).toContainText('Homework for Student A');
+  await look(page, 'scorm-list');
+  await press(note(), 'Start');
+  await expect(frame.locator('[data-stage=act]')).toBeVisible();
+  await look(page, 'scorm-lesson');
+  await frame.locator('.xterm').click();
+  await page.keyboard.insertText('kubectl create configmap note');
+  await page.keyboard.press('Enter');
+  await expectScore(page, 50);
+  const stored = await committed(page);
+  expect(stored.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend' });
+  await press(frame, 'Enter or leave full screen');
+  await expect(page.locator('iframe:fullscreen')).toBeAttached();
+
+  frame = await launch(page, student('B'));
+  await expect(frame.getByRole('dialog')).toContainText('Your best score is 0%');
+  await press(frame, 'All homework');
+  await expect(frame.getByRole('dialog').getByRole('listitem')).toHaveText([/Student B.*0 of 2/]);
+  await page.keyboard.press('Escape');
+  await press(frame, 'Menu');
+  await frame.getByRole('menuitem', { name: 'Saved runs' }).click();
+  await expect(frame.getByRole('dialog')).toContainText('There are no saved runs.');
+
+  // The platform never received A's score.
+  await launch(page, student('A'));
+  await expectScore(page, 50);
+  expect(problems).toEqual([]);
+  await page.close();
+
+  const otherComputer = await browser.newPage();
+  frame = await launch(otherComputer, stored);
+  await expect(note()).toContainText('Solved alone');
+  await expectScore(otherComputer, 50);
+  await otherComputer.close();
+});
+
+test('an exam continues on another computer, and reports its score @sweep', async ({ page, browser }) => {
+  const quiz = {
+    title: 'Quiz',
+    items: [{ name: 'read-only-account' }],
+    exam: { name: 'ckad', minutes: 30 },
+    askFor: 'id',
+  } as const;
+  await upload(page, scormPackage(readFileSync('dist/kubarium.html', 'utf8'), quiz));
+  let frame = await launch(page, student('A'));
+  const problems = watchProblems(page);
+  await expect(frame.getByLabel('Your name')).toHaveValue('Student A');
+  await frame.getByLabel('student ID').fill('1001');
+  await press(frame, 'Open the exam');
+  await press(frame, 'Start');
+  await frame.locator('.xterm').click();
+  const [namespace, account] = await frame.getByRole('article', { name: 'Task' }).getByRole('button').allTextContents();
+  await page.keyboard.insertText(`k -n ${namespace} create sa ${account}`);
+  await page.keyboard.press('Enter');
+  await expect(frame.locator('.xterm-rows')).toContainText('created');
+  await look(page, 'scorm-exam');
+  page.on('dialog', (dialog) => void dialog.accept());
+  await frame.evaluate(() => location.assign('about:blank'));
+  await expect(frame).toBeEmpty();
+  const stored = await committed(page);
+  expect(problems).toEqual([]);
+
+  const otherComputer = await browser.newPage();
+  frame = await launch(otherComputer, stored);
+  await expect(frame.locator('.xterm-rows')).toContainText('created');
+  await press(frame, 'End exam');
+  await press(frame.getByRole('dialog'), 'End exam');
+  await expectScore(otherComputer, 25);
+  await expect(frame.getByRole('region', { name: 'Submission' })).toContainText('Your best score is 25%');
+  await look(otherComputer, 'scorm-review');
+  await otherComputer.close();
+});

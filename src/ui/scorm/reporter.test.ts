@@ -1,0 +1,127 @@
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { Attempt } from '../exam/attempt.ts';
+import { usePlatform } from '../homework/platform-status.tsx';
+import { mergedAttempt } from './merged-attempt.ts';
+import { Platform } from './platform.ts';
+import { Reporter } from './reporter.ts';
+
+const ASSIGNMENT = { title: 'Week 1', items: [{ name: 'first-pod' }, { name: 'jobs' }] };
+const SCORE = 'cmi.core.score.raw';
+
+let server: Record<string, string>;
+let connection: 'up' | 'silent' | 'logged out';
+
+function newComputer() {
+  const entries = new Map<string, string>();
+  vi.stubGlobal('localStorage', { getItem: entries.get.bind(entries), setItem: entries.set.bind(entries) });
+  vi.stubGlobal('navigator', { onLine: true });
+}
+
+beforeEach(() => {
+  server = { 'cmi.core.student_id': 'a', 'cmi.core.student_name': 'A, Student' };
+  connection = 'up';
+  newComputer();
+});
+afterEach(() => vi.unstubAllGlobals());
+
+/** Like Moodle, it sends a changed value only once, and reports success when the server doesn't respond. */
+function launch() {
+  const values = { ...server };
+  let changed: Record<string, string> = {};
+  const platform = new Platform({
+    LMSInitialize: () => 'true',
+    LMSFinish: () => 'true',
+    LMSGetValue: (name) => values[name],
+    LMSSetValue(name, value) {
+      if (value.length > 4_096) return 'false';
+      if (values[name] !== value) changed[name] = values[name] = value;
+      return 'true';
+    },
+    LMSCommit() {
+      if (connection === 'up') Object.assign(server, changed);
+      changed = {};
+      return String(connection !== 'logged out');
+    },
+  });
+  const reporter = new Reporter(platform, ASSIGNMENT);
+  const earn = (earned: number[], work = 'work') =>
+    reporter.update({ ...reporter.student, earned, isComplete: false, texts: () => [work] });
+  return { reporter, earn };
+}
+
+it('gives no grade for opening the activity, and never lowers one', () => {
+  launch().earn([0, 0]);
+  expect(server[SCORE]).toBeUndefined();
+  expect(server['cmi.core.lesson_status']).toBe('incomplete');
+  server[SCORE] = '80';
+  const { earn, reporter } = launch();
+  earn([10, 0]);
+  reporter.sendScore();
+  expect(Number(server[SCORE])).toBe(80);
+});
+
+it('repeats a score that was lost silently, but not forever', () => {
+  const { earn, reporter } = launch();
+  connection = 'silent';
+  earn([10, 0]);
+  connection = 'up';
+  reporter.flush();
+  expect(Number(server[SCORE])).toBe(50);
+  reporter.flush();
+  server[SCORE] = '100';
+  earn([10, 0], 'more work');
+  reporter.flush();
+  expect(server[SCORE]).toBe('100');
+});
+
+it('waits for the network, however long it is down', () => {
+  const { earn, reporter } = launch();
+  connection = 'silent';
+  vi.stubGlobal('navigator', { onLine: false });
+  earn([10, 0]);
+  for (let i = 0; i < 10; i++) reporter.flush();
+  expect(usePlatform.getState().warning).toContain('offline');
+  connection = 'up';
+  vi.stubGlobal('navigator', { onLine: true });
+  reporter.flush();
+  expect([Number(server[SCORE]), usePlatform.getState().warning]).toEqual([50, '']);
+});
+
+it('sends a score from a logged-out visit at the next launch', () => {
+  connection = 'logged out';
+  launch().earn([10, 0]);
+  connection = 'up';
+  launch().earn([0, 0]);
+  expect(Number(server[SCORE])).toBe(50);
+});
+
+it("says when work doesn't fit, and still adds up the points from two computers", () => {
+  launch().earn([10, 0], randomBytes(5_000).toString('hex'));
+  expect(usePlatform.getState().warning).toContain('continue in this browser');
+  newComputer();
+  launch().earn([0, 10]);
+  expect(usePlatform.getState().warning).toContain('only on the computer where you did it');
+  expect([Number(server[SCORE]), server['cmi.core.lesson_status']]).toEqual([100, 'completed']);
+});
+
+it('reads kubarium-scorm/1 under the name that the student began with, and reports a truncated copy', () => {
+  const data = readFileSync(new URL('fixtures/suspend-data-1.txt', import.meta.url), 'utf8');
+  Object.assign(server, { 'cmi.suspend_data': data, 'cmi.core.student_name': 'Renamed, Student' });
+  const { reporter } = launch();
+  expect([reporter.student.name, reporter.storedWork, usePlatform.getState().score]).toEqual(['Student A', 'work', 50]);
+  expect(reporter.isOwn({ name: 'Student B' })).toBe(false);
+  server['cmi.suspend_data'] = data.slice(0, 40);
+  launch();
+  expect(usePlatform.getState().warning).toContain("can't be read");
+});
+
+it("keeps an exam's work and its end when another copy lacks them", () => {
+  const answer = (until: number) => (until ? { saved: { work: { recording: { until } } } } : {});
+  const attempt = (lengths: number[], more = {}) =>
+    ({ deadline: 9, answers: lengths.map(answer), ...more }) as unknown as Attempt;
+  expect(mergedAttempt(attempt([5, 0, 2]), attempt([0, 3, 4], { endedAt: 8 }))).toEqual(
+    attempt([5, 3, 4], { endedAt: 8 }),
+  );
+});
