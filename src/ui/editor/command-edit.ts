@@ -21,12 +21,15 @@ export function bufferOf({ path, text, vim }: OpenEdit): { readonly path: string
 
 /** Resolves to false if the run rejected the answer. The file then stays open, with its draft. */
 export async function answerEdit(run: Run, edit: OpenEdit, text?: string, write?: VimWrite): Promise<boolean> {
-  if (!(await run.control.answer(edit.session, text, write))) return false;
-  if (write?.quit === false) return true;
-  // If a write fails, the command sends the text back.
-  run.work.setDraft(bufferOf(edit).path, undefined);
-  run.terminals.closeEdit(edit);
-  return true;
+  if (write?.quit === false) return run.control.answer(edit.session, text, write);
+  const { path } = bufferOf(edit);
+  const draft = run.work.state.getState().drafts.get(path);
+  // If a write fails, the command sends the text back. That can arrive before the answer is confirmed, and must not find the old draft.
+  run.work.setDraft(path, undefined);
+  const isAccepted = await run.control.answer(edit.session, text, write);
+  if (isAccepted) run.terminals.closeEdit(edit);
+  else run.work.setDraft(path, draft);
+  return isAccepted;
 }
 
 /** The current terminal's file, or else another terminal's. When it closes, its terminal gets the focus back. */
