@@ -2,6 +2,7 @@ import { expect, test as base } from '@playwright/test';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
 import { BARE, booted } from './cluster-page.ts';
 import { RAN, runJavaScript } from './javascript-run.ts';
+import { fileUrl } from './single-file.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
 
 /** `npm test -- --full` finds the driver. */
@@ -31,16 +32,17 @@ async function runCommand(webkit: WebKit, line: string, output: RegExp): Promise
   await expect.poll(textOf(webkit, '.xterm-rows')).toMatch(output);
 }
 
-for (const [placement, options, tag] of [
+for (const [placement, options, tag, file = ''] of [
   ['workers', '', '@ci'],
   ['in-thread', '&placement=in-thread', '@sweep'],
+  ['workers', '', 'in the single file @sweep', fileUrl()],
 ])
   test(`WebKit boots, takes a command and a fault, and Chromium replays its run to the same hash: ${placement} ${tag}`, async ({
     webkit,
     page,
     baseURL,
   }) => {
-    await webkit.goto(new URL(`#controlPlanes=1&workers=2${options}`, baseURL));
+    await webkit.goto(new URL(`${file}#controlPlanes=1&workers=2${options}`, baseURL));
     await expect.poll(statusOf(webkit), SLOWLY).toMatchObject({ running: true, speed: 1 });
     await runCommand(webkit, 'kubectl get nodes', /worker-2\s+Ready/);
     // A slow run leaves the workers time to catch up, also on a busy computer.

@@ -251,6 +251,8 @@ describe('the architecture', () => {
   it('has no default exports, enums or escapes from the type system', () => {
     const patterns: readonly RegExp[] = [
       /^export default /m,
+      // In the single file, WebKit's workers copy their imports.
+      /^export let /m,
       /^\s*(export )?(const )?enum /m,
       /\bas any\b|: any\b/,
       /@ts-(ignore|nocheck)/,

@@ -77,12 +77,12 @@ function policyOf(indexHtml, scripts) {
   const [, hosts] = /connect-src 'self' ([^;]+)/.exec(indexHtml);
   return [
     "default-src 'none'",
-    `script-src ${hashes.join(' ')} blob: 'wasm-unsafe-eval'`,
+    `script-src ${hashes.join(' ')} blob: data: 'wasm-unsafe-eval'`,
     "style-src 'unsafe-inline'",
     'img-src data: blob:',
     'font-src data:',
     `connect-src ${hosts}`,
-    'worker-src blob:',
+    'worker-src blob: data:',
     "base-uri 'none'",
     "form-action 'none'",
   ].join('; ');

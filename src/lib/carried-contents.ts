@@ -7,8 +7,7 @@ export const CONTENTS_ID = 'kubarium-contents';
 
 const FORMAT = 'kubarium-file/1';
 const KINDS = ['run', 'lesson', 'assignment'] as const;
-const OPENING_TAG = `<script type="application/json" id="${CONTENTS_ID}">`;
-const ELEMENT = new RegExp(`${OPENING_TAG}([^<]*)`);
+const ELEMENT = /(<script type="application\/json" id="kubarium-contents">)([^<]*)/;
 
 export interface Contents {
   readonly kind: (typeof KINDS)[number];
@@ -23,14 +22,14 @@ export function withContents(html: string, contents: Contents | undefined): stri
   if (!isSingleFile(html)) throw new Error(`${SINGLE_FILE} is missing from this copy of Kubarium.`);
   const json = contents ? JSON.stringify({ format: FORMAT, ...contents }) : '';
   const escaped = json.replace(/[^ -;=-~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
-  return html.replace(ELEMENT, () => OPENING_TAG + escaped);
+  return html.replace(ELEMENT, (_, tag: string) => tag + escaped);
 }
 
-export const isSingleFile = (text: string): boolean => /^\s*<!doctype html>/i.test(text) && text.includes(OPENING_TAG);
+export const isSingleFile = (text: string): boolean => /^\s*<!doctype html>/i.test(text) && ELEMENT.test(text);
 
 /** Reads the file as plain text, so none of its code runs. Throws if it carries nothing. */
 export function contentsOf(html: string): Contents {
-  const json = ELEMENT.exec(html)?.[1];
+  const json = ELEMENT.exec(html)?.[2];
   if (!json) throw new Error('This copy of Kubarium carries no run, lesson or assignment.');
   return parseContents(json);
 }

@@ -2,8 +2,9 @@
 // scripts/plugins/single-file.mjs writes that archive.
 import { must } from '../../lib/assert.ts';
 import { CONTENTS_ID } from '../../lib/carried-contents.ts';
-import type { PageFile } from '../base/single-file.ts';
-import { createRuntime, startWorker, type Archive } from './runtime.ts';
+import type { FileRuntime, PageFile } from '../base/single-file.ts';
+import { blobImporter, blobUrl, memoize, type Files } from './modules.ts';
+import { serveFiles, startWorker, workerClass } from './workers.ts';
 
 interface Index {
   readonly ranges: readonly (readonly [string, readonly [number, number]])[];
@@ -21,7 +22,7 @@ function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-async function unpack(parts: readonly Element[]): Promise<Index & Pick<Archive, 'data'>> {
+async function unpack(parts: readonly Element[]): Promise<Index & { readonly files: Files }> {
   const packed = new ReadableStream<BufferSource>({
     start(stream) {
       for (const part of parts) stream.enqueue(decodeBase64(part.textContent));
@@ -31,7 +32,37 @@ async function unpack(parts: readonly Element[]): Promise<Index & Pick<Archive, 
   const bytes = await new Response(packed.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer();
   const length = new DataView(bytes).getUint32(0);
   const index = JSON.parse(new TextDecoder().decode(new Uint8Array(bytes, LENGTH_BYTES, length))) as Index;
-  return { ...index, data: new Blob([new Uint8Array(bytes, LENGTH_BYTES + length)]) };
+  const ranges = new Map(index.ranges);
+  const data = new Uint8Array(bytes, LENGTH_BYTES + length);
+  const bytesOf = (name: string) => data.subarray(...must(ranges.get(name), name));
+  const files: Files = {
+    names: new Set(ranges.keys()),
+    read: async (name) => new TextDecoder().decode(bytesOf(name)),
+    pictureUrl: (name) => URL.createObjectURL(new Blob([bytesOf(name)], { type: 'image/png' })),
+  };
+  return { ...index, files };
+}
+
+function createRuntime(files: Files, loader: string): FileRuntime {
+  const addStyle = memoize(async (path) => {
+    const style = document.head.appendChild(document.createElement('style'));
+    style.textContent = await files.read(path.replace('./', ''));
+  });
+  return {
+    read: files.read,
+    import: blobImporter(files),
+    Worker: workerClass({ names: files.names, loader }, blobUrl(loader), (port) => serveFiles(files, port)),
+    addStyles: async (paths) => void (await Promise.all(paths.filter((path) => path.endsWith('.css')).map(addStyle))),
+  };
+}
+
+/** The file's policy allows scripts from data URLs for `dataImporter`. On a web server, where a login is at stake, a second one forbids them. */
+function tightenPolicy(): void {
+  if (location.protocol === 'file:') return;
+  const content = "script-src blob: 'wasm-unsafe-eval'; worker-src blob:";
+  document.head.append(
+    Object.assign(document.createElement('meta'), { httpEquiv: 'Content-Security-Policy', content }),
+  );
 }
 
 /** Shows the download's progress until the whole archive has arrived. */
@@ -47,14 +78,15 @@ async function receiveParts(): Promise<Element[]> {
 }
 
 async function startPage(loader: string): Promise<void> {
+  tightenPolicy();
   const status = must(document.querySelector('#root p'));
   status.textContent = 'Loading the cluster';
   let problem = 'This file is incomplete or damaged. Download it again.';
   try {
     const parts = await receiveParts();
-    const { ranges, data, entry, head } = await unpack(parts);
+    const { files, entry, head } = await unpack(parts);
     const kubariumFile: PageFile = {
-      ...createRuntime({ data, ranges: new Map(ranges), loader }),
+      ...createRuntime(files, loader),
       source: new Blob([head, ...parts.map((part) => part.outerHTML)]),
       contents: document.getElementById(CONTENTS_ID)?.textContent ?? '',
     };
