@@ -68,6 +68,7 @@ test("a package reports its student's score, resumes on another computer, and ke
   await press(note(), 'Start');
   await expect(frame.locator('[data-stage=act]')).toBeVisible();
   await look(page, 'scorm-lesson');
+  await frame.getByText('Terminal', { exact: true }).click();
   await frame.locator('.xterm').click();
   await page.keyboard.insertText('kubectl create configmap note');
   await page.keyboard.press('Enter');
@@ -90,6 +91,13 @@ test("a package reports its student's score, resumes on another computer, and ke
   await launch(page, student('A'));
   await expectScore(page, 50);
   expect(problems).toEqual([]);
+  const allowed = await frame.evaluate(async () => {
+    const script = 'data:text/javascript,';
+    return (await Promise.allSettled([fetch('imsmanifest.xml'), import(script)])).filter(
+      ({ status }) => status === 'fulfilled',
+    );
+  });
+  expect(allowed).toEqual([]);
   await page.close();
 
   const otherComputer = await browser.newPage();
@@ -99,7 +107,10 @@ test("a package reports its student's score, resumes on another computer, and ke
   await otherComputer.close();
 });
 
-test('an exam continues on another computer, and reports its score @sweep', async ({ page, browser }) => {
+test('an exam continues on another computer without storage, and reports its score @sweep', async ({
+  page,
+  browser,
+}) => {
   const quiz = {
     title: 'Quiz',
     items: [{ name: 'read-only-account' }],
@@ -126,6 +137,7 @@ test('an exam continues on another computer, and reports its score @sweep', asyn
   expect(problems).toEqual([]);
 
   const otherComputer = await browser.newPage();
+  await otherComputer.addInitScript('delete window.indexedDB');
   frame = await launch(otherComputer, stored);
   await expect(frame.locator('.xterm-rows')).toContainText('created');
   await press(frame, 'End exam');

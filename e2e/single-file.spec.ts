@@ -109,10 +109,12 @@ test('the editor, vim, the dashboard, Help and a dropped file work without stora
   await expect(page.getByRole('row', { name: /seen/ }).first()).toBeVisible();
   await pasteLine(page, 'vi a.yaml');
   await page.keyboard.type('i]');
+  await expect(page.getByText('INSERT')).toBeVisible();
+  await press(page, 'Save and close');
+  await pasteLine(page, 'nano a.yaml');
+  // The mark comes from the editor's own worker.
   await expect(page.locator('.squiggly-error').first()).toBeAttached();
-  await look(page, 'vim');
-  await page.keyboard.press('Escape');
-  await page.keyboard.type(':wq\n');
+  await press(page, 'Save and close');
 
   await press(page, 'Help');
   await expect

@@ -8,7 +8,7 @@ import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
-import { AttemptStorage } from './attempt-storage.ts';
+import { AttemptStorage, savedAttempt } from './attempt-storage.ts';
 import { parseAttempt, practicePaper, tasksOf, type Paper } from './attempt.ts';
 import { downloadExam } from './download.ts';
 import { ExamScreen } from './exam-screen.tsx';
@@ -42,6 +42,10 @@ export async function openAssignedExam(home: Page, { assignment, name, studentId
   const paper = { assignment, name, studentId };
   tasksOf(paper);
   const exam = await load(home, keyOf(paper));
+  // Without storage, a course platform's copy of the attempt exists only in memory.
+  const attempt = savedAttempt.getState();
+  if (exam.storage.state.getState().problem && attempt && keyOf(attempt) === keyOf(paper))
+    exam.state.setState({ attempt });
   show(exam, exam.state.getState().attempt ? undefined : paper, location.href);
 }
 

@@ -121,14 +121,14 @@ function Scores({ attempt }: Pick<Props, 'attempt'>): ReactNode {
 
 /** Available while scoring is still running, because the teacher's grader replays the work itself. */
 function Submission({ exam, attempt, leave }: Props): ReactNode {
-  const isReported = usePlatformOf(attempt.assignment).score !== undefined;
+  const isReported = usePlatformOf(attempt).score !== undefined;
   const save = (): void => {
     const text = handInText(dated({ ...attempt, works: attempt.answers.map(({ saved }) => saved?.work ?? null) }));
     download(`${slugOf(attempt.assignment.title)}-${slugOf(attempt.name)}.hand-in.json`, text, 'application/json');
   };
   return (
     <section className={css.submission} aria-label="Submission">
-      <PlatformStatus assignment={attempt.assignment} />
+      <PlatformStatus subject={attempt} />
       <p>
         {!isReported && (
           <>

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { PASS_PERCENT } from '../../course/exam/curricula.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import app from '../widgets/app.module.css';
+import { usePlatformOf } from '../homework/platform-status.tsx';
 import { examOf, type Paper } from './attempt.ts';
 import { downloadExam, useDownload, type Download } from './download.ts';
 import css from './exam.module.css';
@@ -29,6 +30,7 @@ const DOWNLOAD_STATUS: Partial<Record<Download['state'], string>> = {
 
 export function StartScreen({ exam, paper }: { readonly exam: Exam; readonly paper: Paper }): ReactNode {
   const { attempt, unreadable } = useStore(exam.state);
+  const isReported = usePlatformOf(paper).score !== undefined;
   const earlier = attempt?.endedAt === undefined ? 'unfinished exam' : 'last review';
   const { state, part, cause } = useDownload();
   const [isStarting, setIsStarting] = useState(false);
@@ -50,7 +52,9 @@ export function StartScreen({ exam, paper }: { readonly exam: Exam; readonly pap
       ) : (
         <p>
           You are taking this exam as <b translate="no">{[paper.name, paper.studentId].filter(Boolean).join(', ')}</b>.
-          At the end, you download a submission for your teacher.
+          {isReported
+            ? ' The course gets your score only once you see it here, so reopen the exam if time runs out while it is closed.'
+            : ' At the end, you download a submission for your teacher.'}
         </p>
       )}
       <TaskText text={RULES} />

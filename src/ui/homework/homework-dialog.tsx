@@ -107,7 +107,7 @@ function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
   const all = useHomework((state) => state.all);
   const page = usePage();
   const run = useRun();
-  const { studentName, warning } = usePlatformOf(assignment);
+  const { studentName } = usePlatformOf({ assignment });
   const [typedName, setName] = useState('');
   const name = studentName ?? typedName;
   const [studentId, setId] = useState<string>();
@@ -129,7 +129,6 @@ function Offer({ assignment }: { readonly assignment: Assignment }): ReactNode {
     >
       <p>{introductionOf(assignment)}</p>
       <Stored handIns={begun} />
-      {warning && <p className={app.problem}>{warning}</p>}
       <TextField
         label="Your name"
         autoComplete="name"
@@ -171,7 +170,9 @@ function costsOf({ hintPercent, showMePercent }: Scoring): string {
 function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
   const page = usePage();
   const run = useRun();
-  const isAtRisk = usePersistence((state) => state.isAtRisk);
+  // A course platform keeps its own copy of the work, and would restore it after a deletion.
+  const isReported = usePlatformOf(handIn).score !== undefined;
+  const isAtRisk = usePersistence((state) => state.isAtRisk) && !isReported;
   const [saved, setSaved] = useState<string>();
   const { name, assignment, works } = handIn;
   const open = (index: number): void => {
@@ -207,7 +208,7 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
           </li>
         ))}
       </ol>
-      <PlatformStatus assignment={assignment} />
+      <PlatformStatus subject={handIn} />
       {assignment.scoring && <p>{costsOf(assignment.scoring)}</p>}
       <p role="status">
         {saved === undefined
@@ -215,7 +216,7 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
           : `Give the file ${saved} to your teacher. Kubarium doesn't send it for you.`}
       </p>
       <div className={`${app.row} ${css.tools}`}>
-        <Delete handIn={handIn} />
+        {!isReported && <Delete handIn={handIn} />}
         <button type="button" className={app.button} onClick={() => show(undefined)}>
           All homework
         </button>
@@ -232,8 +233,6 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
 function Delete({ handIn }: { readonly handIn: HandIn }): ReactNode {
   const run = useRun();
   const [isAsked, setIsAsked] = useState(false);
-  // The platform would restore the work, and each of its students has separate storage anyway.
-  if (usePlatformOf(handIn.assignment).score !== undefined) return null;
   const remove = (): void => {
     const { player } = usePlayer.getState();
     if (player?.opening.homework !== undefined) player.close();

@@ -1,7 +1,7 @@
 // What a student sees of the course platform that launched a SCORM package. ui/scorm fills this store.
 import { useState, type ReactNode } from 'react';
 import { create } from 'zustand';
-import { assignmentId, type Assignment } from '../../course/homework/assignment.ts';
+import { assignmentId, normalName, type Assignment } from '../../course/homework/assignment.ts';
 import app from '../widgets/app.module.css';
 import cards from '../widgets/keeping.module.css';
 import css from './homework.module.css';
@@ -17,14 +17,20 @@ interface PlatformState {
 
 export const usePlatform = create<PlatformState>()(() => ({}));
 
-/** Empty for any other assignment that the student opens in the same page. */
-export function usePlatformOf(assignment: Assignment): PlatformState {
-  const state = usePlatform();
-  return state.assignmentId === assignmentId(assignment) ? state : {};
+interface Subject {
+  readonly assignment: Assignment;
+  readonly name?: string;
 }
 
-export function PlatformStatus({ assignment }: { readonly assignment: Assignment }): ReactNode {
-  const { score, warning, sendAgain } = usePlatformOf(assignment);
+/** Empty for another assignment or another person's submission, because the page doesn't report those. */
+export function usePlatformOf({ assignment, name }: Subject): PlatformState {
+  const state = usePlatform();
+  const isOwn = name === undefined || normalName(name) === normalName(state.studentName ?? '');
+  return isOwn && state.assignmentId === assignmentId(assignment) ? state : {};
+}
+
+export function PlatformStatus({ subject }: { readonly subject: Subject }): ReactNode {
+  const { score, warning, sendAgain } = usePlatformOf(subject);
   const [sentAt, setSentAt] = useState<string>();
   const send = (): void => {
     sendAgain?.();
@@ -53,6 +59,7 @@ export function PlatformStatus({ assignment }: { readonly assignment: Assignment
 }
 
 const useDismissed = create<string>()(() => '');
+usePlatform.subscribe(({ warning }, before) => warning !== before.warning && useDismissed.setState('', true));
 
 /** Reaches students who are in the middle of a lesson. */
 export function PlatformCard(): ReactNode {

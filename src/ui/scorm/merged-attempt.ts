@@ -1,14 +1,24 @@
+import { actionsOf } from '../../proof/actions.ts';
 import type { Answer, Attempt } from '../exam/attempt.ts';
 
-const lengthOf = ({ saved, grade }: Answer): number => saved?.work.recording.until ?? (grade ? 0 : -1);
+/** The cluster's date at the student's last action. A task that was only opened, or whose work didn't fit, ranks below any work. */
+function lastActionOf({ saved, grade }: Answer): number {
+  if (saved === undefined) return grade ? 0 : -2;
+  const { epoch, inputs } = saved.work.recording;
+  const last = actionsOf(inputs.filter(({ at }) => at >= saved.setupEnd)).at(-1);
+  return last ? epoch + last.at : -1;
+}
 
-/** Combines two copies of a student's exam. The later attempt wins, and within one attempt, each task's longer run. */
+const lengthOf = ({ saved }: Answer): number => saved?.work.recording.until ?? 0;
+
+/** Combines two copies of a student's exam. The later attempt wins, and within one attempt, each task's latest work. */
 export function mergedAttempt(local: Attempt, remote: Attempt): Attempt {
   if (local.deadline !== remote.deadline) return local.deadline > remote.deadline ? local : remote;
   if (local.endedAt !== undefined) return local;
   const answers = local.answers.map((own, i) => {
     const other = remote.answers[i] ?? {};
-    return lengthOf(other) > lengthOf(own) ? other : own;
+    const lead = lastActionOf(other) - lastActionOf(own) || lengthOf(other) - lengthOf(own);
+    return lead > 0 ? other : own;
   });
   return { ...remote, ...local, answers };
 }

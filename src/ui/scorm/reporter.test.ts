@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Attempt } from '../exam/attempt.ts';
 import { usePlatform } from '../homework/platform-status.tsx';
+import { inputs } from '../session/inputs.ts';
 import { mergedAttempt } from './merged-attempt.ts';
 import { Platform } from './platform.ts';
 import { Reporter } from './reporter.ts';
@@ -76,6 +77,17 @@ it('repeats a score that was lost silently, but not forever', () => {
   expect(server[SCORE]).toBe('100');
 });
 
+it('repeats a new score after a long silent outage, while the student keeps working', () => {
+  const { earn, reporter } = launch();
+  connection = 'silent';
+  earn([10, 0]);
+  for (let i = 0; i < 10; i++) reporter.flush();
+  connection = 'up';
+  reporter.noteActivity();
+  reporter.flush();
+  expect(Number(server[SCORE])).toBe(50);
+});
+
 it('waits for the network, however long it is down', () => {
   const { earn, reporter } = launch();
   connection = 'silent';
@@ -117,11 +129,15 @@ it('reads kubarium-scorm/1 under the name that the student began with, and repor
   expect(usePlatform.getState().warning).toContain("can't be read");
 });
 
-it("keeps an exam's work and its end when another copy lacks them", () => {
-  const answer = (until: number) => (until ? { saved: { work: { recording: { until } } } } : {});
-  const attempt = (lengths: number[], more = {}) =>
-    ({ deadline: 9, answers: lengths.map(answer), ...more }) as unknown as Attempt;
-  expect(mergedAttempt(attempt([5, 0, 2]), attempt([0, 3, 4], { endedAt: 8 }))).toEqual(
-    attempt([5, 3, 4], { endedAt: 8 }),
+it("keeps each exam task's latest work, even if another computer ran the task for longer", () => {
+  const answer = (epoch: number, until: number, lines: string[]) => {
+    const typed = lines.map((line) => ({ at: 2, ...inputs.line(1, line) }));
+    return { saved: { setupEnd: 1, work: { recording: { epoch, until, inputs: typed } } } };
+  };
+  const work = ['kubectl create namespace a'];
+  const [first, idle, retry] = [answer(0, 50, work), answer(100, 90, []), answer(100, 5, work)];
+  const attempt = (answers: object[], endedAt = {}) => ({ deadline: 9, answers, ...endedAt }) as unknown as Attempt;
+  expect(mergedAttempt(attempt([first, first, first, {}]), attempt([{}, idle, retry, retry], { endedAt: 8 }))).toEqual(
+    attempt([first, first, retry, retry], { endedAt: 8 }),
   );
 });

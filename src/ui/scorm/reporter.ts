@@ -1,5 +1,5 @@
 // Sends a student's score and work to the course platform. fixtures/suspend-data-1.txt is an example of what it stores there.
-import { assignmentId, MAX_NAME, type Assignment } from '../../course/homework/assignment.ts';
+import { assignmentId, MAX_NAME, normalName, type Assignment } from '../../course/homework/assignment.ts';
 import { fieldsOf, plainLine } from '../../course/homework/fields.ts';
 import { MAX_HAND_IN, type HandIn } from '../../course/homework/hand-in.ts';
 import { sum } from '../../course/homework/points.ts';
@@ -19,6 +19,8 @@ const MAX_WORK_LENGTH = 2_000_000;
  * score counts, and a forgotten tab would overwrite a better one from another computer.
  */
 const SCORE_SENDS = 3;
+/** For this long after a new score, using the page sends it once more. */
+const REPEAT_WINDOW_MS = 2 * 3_600_000;
 
 const WARNINGS = {
   unsent:
@@ -26,7 +28,7 @@ const WARNINGS = {
   tooLarge:
     'Your work is too large for the course to store, so continue in this browser. Your score is still reported.',
   elsewhere:
-    'Some of your work was too large for the course to store, so it is only on the computer where you did it. Its points still count.',
+    'Some of your work was too large for the course to store, so it is only on the computer where you did it. Points that were already reported still count, but unfinished work must be completed there.',
   unreadable:
     "The course's copy of your work can't be read, so you only have what this browser saved. Your grade is unchanged.",
 };
@@ -62,6 +64,7 @@ export class Reporter {
   #progress: Progress | undefined;
   #isDirty = false;
   #scoreSendsLeft = 0;
+  #repeatUntil = 0;
   #sends = 0;
 
   constructor(platform: Platform, assignment: Assignment) {
@@ -84,8 +87,8 @@ export class Reporter {
   }
 
   /** The page can also open other people's submissions, which must not count. */
-  isOwn({ name, studentId }: Student): boolean {
-    return name === this.student.name && studentId === (this.student.studentId ?? studentId);
+  isOwn({ name }: Student): boolean {
+    return normalName(name) === normalName(this.student.name);
   }
 
   get #key(): string {
@@ -106,7 +109,12 @@ export class Reporter {
     else if (before === undefined) this.flush();
   }
 
+  noteActivity(): void {
+    if (Date.now() < this.#repeatUntil) this.#scoreSendsLeft ||= 1;
+  }
+
   sendScore(): void {
+    this.#repeatUntil = Date.now() + REPEAT_WINDOW_MS;
     this.#scoreSendsLeft = SCORE_SENDS;
     this.flush();
   }

@@ -1,9 +1,14 @@
 import { useCallback, useSyncExternalStore } from 'react';
+import { useGuide } from '../../stores/guide.ts';
 
 /** A phone, or a window as small. The style sheets have the same query. */
 const PHONE = '(width < 40rem), (height < 24rem)';
+/** In a course platform's frame, a lesson's column would leave too little room for the map. */
+const PHONE_WITH_LESSON = `${PHONE}, (width < 46rem)`;
 
-export const isPhoneNow = (): boolean => matchMedia(PHONE).matches;
+const phoneQuery = ({ isOpen }: { readonly isOpen: boolean }): string => (isOpen ? PHONE_WITH_LESSON : PHONE);
+
+export const isPhoneNow = (): boolean => matchMedia(phoneQuery(useGuide.getState())).matches;
 
 export function useMediaQuery(text: string): boolean {
   const subscribe = useCallback(
@@ -17,7 +22,7 @@ export function useMediaQuery(text: string): boolean {
   return useSyncExternalStore(subscribe, () => matchMedia(text).matches);
 }
 
-export const useIsPhone = (): boolean => useMediaQuery(PHONE);
+export const useIsPhone = (): boolean => useMediaQuery(useGuide(phoneQuery));
 
 /** The keyboard of a touch screen covers the page and does not resize it. So the page follows the visible part. */
 export function stayAboveKeyboard(): void {
