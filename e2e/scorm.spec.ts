@@ -19,7 +19,7 @@ async function upload(page: Page, zip: Uint8Array): Promise<void> {
   for (const [name, bytes] of Object.entries(files)) writeFileSync(test.info().outputPath(name), bytes);
   writeFileSync(
     test.info().outputPath('index.html'),
-    '<body style="margin:0"><iframe style="display:block;border:0;width:100vw;height:100vh">',
+    '<body style="margin:0"><iframe style="display:block;border:0;width:100vw;height:666px">',
   );
   launchFile = await page.evaluate(
     (xml) => new DOMParser().parseFromString(xml, 'text/xml').querySelector('resource')?.getAttribute('href') ?? '',
@@ -67,6 +67,8 @@ test("a package reports its student's score, resumes on another computer, and ke
   await look(page, 'scorm-list');
   await press(note(), 'Start');
   await expect(frame.locator('[data-stage=act]')).toBeVisible();
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(frame.getByText('Terminal', { exact: true })).toBeInViewport();
   await look(page, 'scorm-lesson');
   await frame.getByText('Terminal', { exact: true }).click();
   await frame.locator('.xterm').click();

@@ -12,7 +12,7 @@ import { createPage, type Page } from '../session/page.ts';
 import { isLoadError, reportUnexpected } from '../session/problems.ts';
 import { PageContext, RunContext, useRunState } from '../session/use-run.ts';
 import { Boundary, inCard, late } from '../widgets/boundary.tsx';
-import { stayAboveKeyboard } from '../widgets/panes/phone.ts';
+import { stayAboveKeyboard, stayInVisibleFrame } from '../widgets/panes/phone.ts';
 import { App } from './app.tsx';
 import { Pane } from './dock/pane.tsx';
 import { Toast } from './notices.tsx';
@@ -26,6 +26,7 @@ import { singleFile } from '../base/single-file.ts';
 export function startPage(hub: Hub | undefined): Page {
   startTheme();
   stayAboveKeyboard();
+  stayInVisibleFrame();
   const page = createPage(hub, takeOffer(document));
   const root = document.getElementById('root');
   if (root !== null)

@@ -27,7 +27,7 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-/** Like Moodle, it sends a changed value only once, and reports success when the server doesn't respond. */
+/** Like Moodle, it stores the score as a number, sends a changed value only once, and reports success when the server doesn't respond. */
 function launch() {
   const values = { ...server };
   let changed: Record<string, string> = {};
@@ -35,7 +35,8 @@ function launch() {
     LMSInitialize: () => 'true',
     LMSFinish: () => 'true',
     LMSGetValue: (name) => values[name],
-    LMSSetValue(name, value) {
+    LMSSetValue(name, text) {
+      const value = name === SCORE ? String(Number(text)) : text;
       if (value.length > 4_096) return 'false';
       if (values[name] !== value) changed[name] = values[name] = value;
       return 'true';
@@ -99,6 +100,12 @@ it('waits for the network, however long it is down', () => {
   vi.stubGlobal('navigator', { onLine: true });
   reporter.flush();
   expect([Number(server[SCORE]), usePlatform.getState().warning]).toEqual([50, '']);
+});
+
+it('reaches a local platform while the browser calls itself offline', () => {
+  vi.stubGlobal('navigator', { onLine: false });
+  launch().earn([10, 0]);
+  expect(Number(server[SCORE])).toBe(50);
 });
 
 it('sends a score from a logged-out visit at the next launch', () => {

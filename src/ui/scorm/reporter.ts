@@ -10,6 +10,9 @@ import { usePlatform } from '../homework/platform-status.tsx';
 import type { Platform } from './platform.ts';
 
 const FORMAT = 'kubarium-scorm/1';
+const SCORE = 'cmi.core.score.raw';
+/** Smaller than the five decimals that Moodle's gradebook keeps. */
+const NUDGE = 0.000_001;
 /** Moodle's default. The standard guarantees 4,096 characters, and a platform rejects what exceeds its own limit. */
 const MAX_SUSPEND_DATA = 64_000;
 /** Compressing more text would stall the page, and the result wouldn't fit anyway. */
@@ -24,7 +27,7 @@ const REPEAT_WINDOW_MS = 2 * 3_600_000;
 
 const WARNINGS = {
   unsent:
-    "Your latest work hasn't reached the course, because you are offline or logged out. It will be sent when you reconnect, or when you reopen this activity in this browser.",
+    'Your latest work may not have reached the course, because you seem to be offline or logged out. It will be sent when you reconnect, or when you reopen this activity in this browser.',
   tooLarge:
     'Your work is too large for the course to store, so continue in this browser. Your score is still reported.',
   elsewhere:
@@ -71,7 +74,7 @@ export class Reporter {
     this.#platform = platform;
     this.#id = assignmentId(assignment);
     this.scoring = assignment.scoring ?? defaultScoring(assignment.items.length);
-    this.#floor = Number(platform.get('cmi.core.score.raw')) || 0;
+    this.#floor = roundPoints(Number(platform.get(SCORE))) || 0;
     const remote = this.#parse(platform.get('cmi.suspend_data'));
     if (remote?.isPartial && recall(this.#key) === undefined) this.#warnings.add('elsewhere');
     this.storedWork = remote?.work;
@@ -124,14 +127,15 @@ export class Reporter {
     const [platform, progress] = [this.#platform, this.#progress];
     if (progress === undefined || (!this.#isDirty && this.#scoreSendsLeft === 0)) return;
     this.#merge(progress);
-    const isSent = navigator.onLine && this.#setValues(progress) && platform.commit();
+    // A browser that calls itself offline may still reach the platform, so it tries anyway but doesn't trust the result.
+    const isSent = this.#setValues(progress) && platform.commit() && navigator.onLine;
     this.#isDirty = !isSent;
     if (isSent) this.#scoreSendsLeft = Math.max(0, this.#scoreSendsLeft - 1);
     this.#warn('unsent', !isSent);
     this.#show();
   }
 
-  /** Moodle only sends values that changed since its last attempt, so both the work and the score are spelled differently each time. */
+  /** Moodle only sends values that changed since its last attempt, so the work has a counter, and a repeated score is nudged first. */
   #setValues({ texts, isComplete }: Progress): boolean {
     const platform = this.#platform;
     const send = ++this.#sends;
@@ -146,8 +150,12 @@ export class Reporter {
     if (isComplete || this.#score === 100) platform.set('cmi.core.lesson_status', 'completed');
     platform.set('cmi.core.score.min', '0');
     platform.set('cmi.core.score.max', '100');
-    const score = this.#score.toFixed(2);
-    return platform.set('cmi.core.score.raw', platform.get('cmi.core.score.raw') === score ? `${score}0` : score);
+    const score = this.#score;
+    if (parseFloat(platform.get(SCORE)) === score) {
+      platform.set(SCORE, (score < 100 ? score + NUDGE : score - NUDGE).toFixed(6));
+      platform.commit();
+    }
+    return platform.set(SCORE, String(score));
   }
 
   /** Keeps each item's best points, including those from this student's other tabs and earlier visits. */

@@ -35,3 +35,18 @@ export function stayAboveKeyboard(): void {
     if (isCovered) scrollTo(0, 0);
   });
 }
+
+const MIN_FRAME_HEIGHT = 400;
+
+/** A course platform's frame often extends below the window, which would hide the tabs and the terminal's prompt. */
+export function stayInVisibleFrame(): void {
+  if (window === top) return;
+  const fit = (entries: IntersectionObserverEntry[]): void => {
+    for (const { intersectionRect, boundingClientRect } of entries) {
+      const isCut = intersectionRect.bottom < boundingClientRect.bottom - 1;
+      document.body.style.maxHeight = isCut ? `${Math.max(MIN_FRAME_HEIGHT, intersectionRect.bottom)}px` : '';
+    }
+  };
+  const threshold = Array.from({ length: 101 }, (_, percent) => percent / 100);
+  new IntersectionObserver(fit, { threshold }).observe(document.documentElement);
+}
