@@ -147,5 +147,11 @@ test('an exam continues on another computer without storage, and reports its sco
   await expectScore(otherComputer, 25);
   await expect(frame.getByRole('region', { name: 'Submission' })).toContainText('Your best score is 25%');
   await look(otherComputer, 'scorm-review');
+  await frame.locator('summary').click();
+  const [lesson] = await Promise.all([
+    otherComputer.context().waitForEvent('page'),
+    frame.locator('a[href^="#lesson="]').click(),
+  ]);
+  await expect(lesson.locator('section[aria-label="lesson"]')).toBeVisible();
   await otherComputer.close();
 });

@@ -22,7 +22,9 @@ export async function openOwnContents(page: Page, json: string): Promise<void> {
 /** An address takes precedence over the contents, except in a SCORM package, which must always connect its assignment to the platform. */
 export async function startWithContents(page: Page, json: string, openAddress: () => Promise<void>): Promise<void> {
   try {
-    if (location.hash.includes('=') && !parseContents(json).isScorm) await openAddress();
+    // An exam's review opens its lessons in a new tab, which has no platform.
+    const isReviewLink = location.hash.startsWith('#lesson=') && window === top && opener === null;
+    if (isReviewLink || (location.hash.includes('=') && !parseContents(json).isScorm)) await openAddress();
     else await openOwnContents(page, json);
   } catch (error) {
     page.fail({ title: "This file's contents can't be opened", text: messageOf(error) });
