@@ -38,13 +38,13 @@ export function stayAboveKeyboard(): void {
 
 const MIN_FRAME_HEIGHT = 400;
 
-/** A course platform's frame often extends below the window, which would hide the tabs and the terminal's prompt. */
+/** A course platform's frame often extends below the window, which would hide the tabs, the prompt and a dialog's buttons. */
 export function stayInVisibleFrame(): void {
   if (window === top) return;
   const fit = (entries: IntersectionObserverEntry[]): void => {
     for (const { intersectionRect, boundingClientRect } of entries) {
-      const isCut = intersectionRect.bottom < boundingClientRect.bottom - 1;
-      document.body.style.maxHeight = isCut ? `${Math.max(MIN_FRAME_HEIGHT, intersectionRect.bottom)}px` : '';
+      const overhang = boundingClientRect.bottom - Math.max(MIN_FRAME_HEIGHT, intersectionRect.bottom);
+      document.documentElement.style.setProperty('--frame-overhang', `${Math.max(0, Math.floor(overhang))}px`);
     }
   };
   const threshold = Array.from({ length: 101 }, (_, percent) => percent / 100);
