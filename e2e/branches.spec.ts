@@ -2,7 +2,17 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { instant } from '../src/observe/selectors/time-text.ts';
-import { boxOf, choose, dropFault, openPaused, run, showPanel, SMALL, type ClusterPage } from './cluster-page.ts';
+import {
+  boxOf,
+  choose,
+  closeAllPages,
+  dropFault,
+  openPaused,
+  run,
+  showPanel,
+  SMALL,
+  type ClusterPage,
+} from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -29,7 +39,7 @@ test.beforeAll(async ({ browser }) => {
 });
 
 test.afterEach(() => expect(problems).toEqual([]));
-test.afterAll(() => page.context().close());
+test.afterAll(closeAllPages);
 
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const card = () => page.getByRole('region', { name: 'Branch', exact: true });

@@ -6,7 +6,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import config from '../playwright.config.ts';
 import { parseRecording } from '../src/recording/recording.ts';
-import { booted, run } from './cluster-page.ts';
+import { booted, closeAllPages, run } from './cluster-page.ts';
 import { waitForOutput } from './processes.ts';
 import { autosavesOf, pauseRun } from './session.ts';
 
@@ -20,6 +20,7 @@ const TINY = 'controlPlanes=1&workers=0&placement=in-thread';
 const PROGRESS = readFileSync('src/ui/lessons/fixtures/progress-1.json', 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-class-'));
 let server: ChildProcess | undefined;
+test.afterAll(closeAllPages);
 test.afterAll(() => {
   server?.kill();
   rmSync(folder, { recursive: true });

@@ -8,7 +8,7 @@ import config from '../playwright.config.ts';
 import type { ToStudent } from '../src/class/protocol.ts';
 import { student, type Peer } from '../src/class/relay/class.testing.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
-import { booted, run, type ClusterPage } from './cluster-page.ts';
+import { booted, closeAllPages, run, type ClusterPage } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { waitForOutput } from './processes.ts';
 import { passTime, recordingOf, statusOf } from './session.ts';
@@ -22,6 +22,7 @@ test.use({ launchOptions: { ...launchOptions, args } });
 const CROWD = 100;
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-class-'));
 let server: ChildProcess | undefined;
+test.afterAll(closeAllPages);
 test.afterAll(() => {
   server?.kill();
   rmSync(folder, { recursive: true });

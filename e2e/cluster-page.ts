@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Browser, type Locator, type Page } from '@playwright/test';
 import { offeredFaults } from '../src/sim/faults/index.ts';
 import { passTimeUntil, pauseRun } from './session.ts';
 
@@ -44,6 +44,11 @@ export async function openPaused(page: Page, hash = SMALL): Promise<ClusterPage>
   const cluster = await openCluster(page, hash);
   await pauseRun(page);
   return cluster;
+}
+
+/** For `test.afterAll`. The browser outlives a spec file, so a cluster that is left open would slow down all later tests. */
+export async function closeAllPages({ browser }: { browser: Browser }): Promise<void> {
+  await Promise.all(browser.contexts().map((context) => context.close()));
 }
 
 /** A large cluster boots for minutes on a slow machine. */

@@ -2,6 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import {
   choose,
+  closeAllPages,
   openCluster,
   run,
   RUNNING_PODS,
@@ -23,7 +24,7 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, SMALL);
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 const tab = (name: string) => page.getByRole('tab', { name, exact: true });
 const faults = async () => (await recordingOf(page)).inputs.filter(({ kind }) => kind === 'fault');

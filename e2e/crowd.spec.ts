@@ -1,6 +1,6 @@
 // A cluster that is too large for a card per machine: its workers are tiles.
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, dropFault, openCluster, run, type ClusterPage } from './cluster-page.ts';
+import { boxOf, closeAllPages, dropFault, openCluster, run, type ClusterPage } from './cluster-page.ts';
 import { pauseRun, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -16,7 +16,7 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, `#controlPlanes=1&workers=${WORKERS}`);
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 const machine = (name: string) => cluster.target(`machine:${name}`);
 const title = () => page.getByRole('complementary', { name: 'inspector' }).getByRole('heading', { level: 2 });

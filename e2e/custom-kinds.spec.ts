@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { custom, DEFINE, ODD_POD, OPERATE } from '../src/ui/selectors/custom-kinds.testing.ts';
-import { openCluster, pasteLine, SMALL, type ClusterPage } from './cluster-page.ts';
+import { closeAllPages, openCluster, pasteLine, SMALL, type ClusterPage } from './cluster-page.ts';
 import { passTime, resumeRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -44,10 +44,8 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, SMALL);
 });
 
-test.afterAll(async () => {
-  await page.context().close();
-  expect(errors).toEqual([]);
-});
+test.afterAll(closeAllPages);
+test.afterAll(() => expect(errors).toEqual([]));
 
 test('the dashboard finds a new kind by itself, and lists it with its columns', async () => {
   await tab('Dashboard').click();

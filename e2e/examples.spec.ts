@@ -1,6 +1,6 @@
 // The demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment at 960×540, without the sentence.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { dropFault } from './cluster-page.ts';
+import { closeAllPages, dropFault } from './cluster-page.ts';
 import { passTime, statusOf } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -13,7 +13,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage();
   page.on('pageerror', (error) => errors.push(error.message));
 });
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 async function open(name: string, controlPlanes = 1) {
   const previous = await page.$('[aria-label="example"]');

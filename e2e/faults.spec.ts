@@ -1,6 +1,6 @@
 // Faults from the toolbar, from the keyboard and from the terminal, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { BARE, boxOf, choose, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
+import { BARE, boxOf, choose, closeAllPages, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
 
 let cluster: ClusterPage;
 let page: Page;
@@ -11,7 +11,7 @@ test.beforeAll(async ({ browser }) => {
   page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 const machine = (name: string) => cluster.target(`machine:${name}`);
 const fault = (label: string) => page.getByRole('button', { name: label, exact: true });

@@ -5,6 +5,7 @@ import { parseRecording } from '../src/recording/recording.ts';
 import {
   boxOf,
   choose,
+  closeAllPages,
   dropFault,
   openCluster,
   run,
@@ -35,7 +36,7 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, '#placement=workers');
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 test.afterEach(async () => {
   await page.keyboard.press('Escape');

@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Browser, type Locator, type Page } from '@playwright/test';
 import { unseal } from '../src/lib/sealed-text.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
+import { closeAllPages } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { waitForOutput } from './processes.ts';
 
@@ -30,6 +31,7 @@ touch notes
 `.replaceAll('~', '`');
 
 let server: ChildProcess | undefined;
+test.afterAll(closeAllPages);
 test.afterAll(() => void server?.kill());
 
 const bar = (page: Page): Locator => page.getByRole('region', { name: 'Class', exact: true });

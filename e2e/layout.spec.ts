@@ -1,7 +1,16 @@
 // The page's frame at every size, on one page that stays open from test to test.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, choose, openPaused, run, RUNNING_PODS, smallTargets, type ClusterPage } from './cluster-page.ts';
+import {
+  boxOf,
+  choose,
+  closeAllPages,
+  openPaused,
+  run,
+  RUNNING_PODS,
+  smallTargets,
+  type ClusterPage,
+} from './cluster-page.ts';
 import { passTimeUntil, passTime } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -15,7 +24,7 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openPaused(page, '#placement=in-thread');
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 const edge = (name: string) => page.getByRole('separator', { name });
 const map = () => page.getByRole('main');

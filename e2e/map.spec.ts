@@ -2,6 +2,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import {
   boxOf,
+  closeAllPages,
   dropFault,
   openCluster,
   run,
@@ -23,7 +24,7 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, SMALL);
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 const map = () => page.getByRole('main');
 const inspector = () => page.getByRole('complementary', { name: 'inspector' });

@@ -3,8 +3,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, expect, test, type Page } from '@playwright/test';
 import type { Step } from '../src/ui/saved-work/offline.ts';
-import { BARE, booted, boxOf, choose, expectSpeed, openCluster, expectBelowMap } from './cluster-page.ts';
+import {
+  BARE,
+  booted,
+  boxOf,
+  choose,
+  closeAllPages,
+  expectSpeed,
+  openCluster,
+  expectBelowMap,
+} from './cluster-page.ts';
 import { serveDist } from './serve-dist.ts';
+
+test.afterAll(closeAllPages);
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { must } from '../src/lib/assert.ts';
-import { booted, choose } from './cluster-page.ts';
+import { booted, choose, closeAllPages } from './cluster-page.ts';
 import { taskButtons } from './exam-page.ts';
 import { waitForOutput } from './processes.ts';
 import { pauseRun } from './session.ts';
@@ -16,6 +16,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-class-'));
 let server: ChildProcess | undefined;
+test.afterAll(closeAllPages);
 test.afterEach(() => void server?.kill());
 test.afterAll(() => rmSync(folder, { recursive: true }));
 

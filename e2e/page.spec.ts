@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import {
   boxOf,
+  closeAllPages,
   dropFault,
   openCluster,
   run,
@@ -28,7 +29,7 @@ test.describe('a highly available cluster', () => {
   test.beforeAll(async ({ browser }) => {
     cluster = await openCluster(await browser.newPage(), '#placement=workers');
   });
-  test.afterAll(() => cluster?.page.close());
+  test.afterAll(closeAllPages);
 
   test("a highly available cluster boots in the tab and runs the editor's manifest @quick", async () => {
     const { page } = cluster;

@@ -1,6 +1,6 @@
 // The past, the terminal and recordings, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { choose, openCluster, run, setSpeed, SMALL, type ClusterPage } from './cluster-page.ts';
+import { choose, closeAllPages, openCluster, run, setSpeed, SMALL, type ClusterPage } from './cluster-page.ts';
 import { passTime, recordingOf, resumeRun, statusOf } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -13,7 +13,7 @@ test.beforeAll(async ({ browser }) => {
   cluster = await openCluster(page, SMALL);
 });
 
-test.afterAll(() => page.close());
+test.afterAll(closeAllPages);
 
 const past = () => page.getByRole('group', { name: 'the past' });
 const clock = () => page.getByTitle('the earlier moment you are viewing');

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { scormPackage } from '../src/course/homework/scorm-package.ts';
-import { BARE } from './cluster-page.ts';
+import { BARE, closeAllPages } from './cluster-page.ts';
 import { press } from './exam-page.ts';
 import { serveDist, type Served } from './serve-dist.ts';
 import { LESSON, look, save, watchProblems } from './single-file.ts';
@@ -12,6 +12,7 @@ test.use({ viewport: { width: 650, height: 465 } });
 
 let server: Served;
 let launchFile: string;
+test.afterAll(closeAllPages);
 test.afterEach(() => server?.close());
 
 async function upload(page: Page, zip: Uint8Array): Promise<void> {
@@ -64,6 +65,7 @@ test("a package reports its student's score, resumes on another computer, and ke
   const problems = watchProblems(page);
   const note = () => frame.getByRole('listitem').filter({ hasText: 'A note' });
   await expect(frame.getByRole('dialog')).toContainText('Homework for Student A');
+  await expect(frame.getByRole('dialog')).toBeInViewport({ ratio: 1 });
   await look(page, 'scorm-list');
   await press(note(), 'Start');
   await expect(frame.locator('[data-stage=act]')).toBeVisible();

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { BARE, openPaused, run } from './cluster-page.ts';
+import { BARE, closeAllPages, openPaused, run } from './cluster-page.ts';
 import { autosavesOf, passTime, pauseRun } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -23,7 +23,7 @@ test.describe.serial('a shared run', () => {
   let file = '';
   let moment = '';
   test.beforeAll(async ({ browser }) => void (page = await (await browser.newContext()).newPage()));
-  test.afterAll(() => page.context().close());
+  test.afterAll(closeAllPages);
 
   const openFile = async (text: string): Promise<void> => {
     await button(page, 'Share').click();

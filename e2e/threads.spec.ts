@@ -1,9 +1,11 @@
 import AxeBuilder from '@axe-core/playwright';
 import { devices, expect, test, type Page } from '@playwright/test';
-import { booted, choose, openCluster, run } from './cluster-page.ts';
+import { booted, choose, closeAllPages, openCluster, run } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
 import { serveDist } from './serve-dist.ts';
 import { passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
+
+test.afterAll(closeAllPages);
 
 const SMALLEST = '#controlPlanes=1&workers=1';
 const threads = (page: Page) => page.getByRole('banner').getByText(/^\d+ threads?$/);

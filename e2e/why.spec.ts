@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { choose, openPaused, run, SMALL, smallTargets, type ClusterPage } from './cluster-page.ts';
+import { choose, closeAllPages, openPaused, run, SMALL, smallTargets, type ClusterPage } from './cluster-page.ts';
 import { passTime, passTimeUntil } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -24,7 +24,7 @@ test.beforeAll(async ({ browser }) => {
   diagram = page.getByRole('application', { name: 'space-time diagram' });
 });
 
-test.afterAll(() => page.context().close());
+test.afterAll(closeAllPages);
 
 async function ask(question: string): Promise<void> {
   await choose(page, 'Questions');

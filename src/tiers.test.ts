@@ -1,4 +1,4 @@
-// Fails if a test would run in no tier.
+// Fails if a test would run in no tier, or would slow down the rest of its tier.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
@@ -54,4 +54,10 @@ it('no test hides behind an environment variable that no tier sets', () => {
     )
     .filter(({ name }) => !HARMLESS.includes(name));
   expect(unknown).toEqual([]);
+});
+
+it('a spec that opens its own pages closes them', () => {
+  const opening = inTiers.filter(({ text }) => /browser\.new(?:Page|Context)\(/.test(text));
+  const leaking = opening.filter(({ text }) => !text.includes('test.afterAll(closeAllPages)'));
+  expect(leaking.map(({ path }) => path)).toEqual([]);
 });
