@@ -54,6 +54,7 @@ test("a package reports its student's score, resumes on another computer, and ke
   await page.goto(`./${BARE}`);
   await press(page, 'Menu');
   await page.getByRole('menuitem', { name: 'Course' }).click();
+  await expect(page.locator('[data-lesson=first-pod]')).toBeInViewport({ ratio: 1 });
   await press(page, 'Make an assignment');
   await page.getByLabel('Title').fill('Q&A <1>');
   await page.getByLabel('The shop does not answer').check();
@@ -88,6 +89,7 @@ test("a package reports its student's score, resumes on another computer, and ke
   await expect(frame.getByRole('dialog').getByRole('listitem')).toHaveText([/Student B.*0 of 2/]);
   await page.keyboard.press('Escape');
   await press(frame, 'Menu');
+  await expect(frame.getByRole('menu')).toBeInViewport({ ratio: 1 });
   await frame.getByRole('menuitem', { name: 'Saved runs' }).click();
   await expect(frame.getByRole('dialog')).toContainText('There are no saved runs.');
 

@@ -38,7 +38,15 @@ export function CommandMenu({ label, groups, className = css.trigger, children }
         {children !== undefined && <Icon name="down" className={css.down} />}
       </Menu.Trigger>
       <Menu.Portal>
-        <Menu.Content className={css.menu} align="end" sideOffset={2} collisionPadding={4} loop onCloseAutoFocus={act}>
+        <Menu.Content
+          className={css.menu}
+          align="end"
+          sideOffset={2}
+          collisionBoundary={document.body}
+          collisionPadding={4}
+          loop
+          onCloseAutoFocus={act}
+        >
           <Entries groups={groups} choose={(command) => (chosen.current = command)} />
         </Menu.Content>
       </Menu.Portal>
