@@ -1,0 +1,1 @@
+export function lintTargets(root: string): string[];
