@@ -11,8 +11,11 @@ const SMALLEST = '#controlPlanes=1&workers=1';
 /** `npm test -- --full` finds Firefox. */
 const firefoxPath = process.env['FIREFOX'] ?? '';
 
-for (const placement of ['workers', 'in-thread'])
-  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement}`, async ({ page }) => {
+// In CI, single-file.spec.ts checks the same run in Chromium's workers.
+for (const [placement, tag] of Object.entries({ workers: '@sweep', 'in-thread': '@ci' }))
+  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement} ${tag}`, async ({
+    page,
+  }) => {
     const served = await serveDist('/any/path/');
     try {
       // Our own server sends the policy to the workers. The other one has a base path.

@@ -58,6 +58,13 @@ async function install(...words: readonly string[]): Promise<string> {
   return project;
 }
 
+async function installTarball() {
+  const [{ filename, version }] = JSON.parse(
+    await run(checkout, 'npm', 'pack', '--json', '--pack-destination', scratch),
+  );
+  return { project: await install(join(scratch, filename)), version };
+}
+
 const commandIn = (project: string): string => join(project, 'node_modules', '.bin', 'kubarium');
 
 function startServer(project: string, ...words: readonly string[]): ChildProcess {
@@ -148,10 +155,7 @@ async function expectExamScore(project: string): Promise<void> {
 
 test('the tarball gives the command and the library, which write nothing into the package', async ({ page }) => {
   test.slow();
-  const [{ filename, version }] = JSON.parse(
-    await run(checkout, 'npm', 'pack', '--json', '--pack-destination', scratch),
-  );
-  const project = await install(join(scratch, filename));
+  const { project, version } = await installTarball();
   const files = packageFiles(project);
   expect(await run(project, commandIn(project), '--version')).toBe(`${version}\n`);
   await expectPageAndKubectl(project, page);
@@ -159,8 +163,14 @@ test('the tarball gives the command and the library, which write nothing into th
   expect(readdirSync(join(project, 'site'), { recursive: true })).toEqual(readdirSync('dist', { recursive: true }));
   await expectServeAndReplay(project);
   await expectExample(project);
-  await expectDrill(project);
   await expectExamScore(project);
+  expect(packageFiles(project)).toEqual(files);
+});
+
+test("the tarball's command and library run drills @sweep", async () => {
+  const { project } = await installTarball();
+  const files = packageFiles(project);
+  await expectDrill(project);
   expect(packageFiles(project)).toEqual(files);
 });
 

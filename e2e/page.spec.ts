@@ -76,7 +76,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
   });
 
-  test('kubectl applies a manifest from GitHub @ci @sweep', async () => {
+  test('kubectl applies a manifest from GitHub @quick @sweep', async () => {
     const { page } = cluster;
     const place = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/far.yaml';
     const headers = { 'access-control-allow-origin': '*' };
@@ -86,7 +86,7 @@ test.describe('a highly available cluster', () => {
     await expect(cluster.terminal).toContainText('namespace/far created');
   });
 
-  test('everything can be done with the keyboard @ci @sweep', async () => {
+  test('everything can be done with the keyboard @quick @sweep', async () => {
     const { page } = cluster;
     await cluster.target('machine:worker-1').focus();
     // Two quick presses cancel each other, although the page learns of the first one later.
@@ -113,7 +113,7 @@ test.describe('a highly available cluster', () => {
     await expect(page.getByRole('button', { name: /^Heal:/ })).toHaveCount(0);
   });
 
-  test('input never becomes markup @ci @sweep', async () => {
+  test('input never becomes markup @quick @sweep', async () => {
     const { page } = cluster;
     await showPanel(page, 'Internet');
     await page.getByLabel('how often').selectOption({ index: 0 });

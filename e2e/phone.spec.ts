@@ -6,7 +6,7 @@ import { LessonPage } from './lesson-page.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
 
-test('a learner predicts, types with the row of keys, and powers a machine off', async ({ page }) => {
+test('a learner predicts, types with the row of keys, and powers a machine off @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   const { panel, terminal } = lesson;
   const tab = (name: string) => page.getByRole('tablist', { name: 'parts' }).getByRole('tab', { name });
