@@ -43,6 +43,14 @@ const PATHS = {
   save: 'M8 2.5V10M5.2 7.4 8 10.2l2.8-2.8M3 8.5v5h10v-5',
   worker:
     'M3.5 3h9a1 1 0 0 1 1 1v3.5h-11V4a1 1 0 0 1 1-1ZM2.5 7.5h11V12a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1V7.5Z|M5 5.3h.01M5 10.3h.01',
+  door: 'M4.5 13.5v-11h7v11M2.5 13.5h11M9.3 8.2h.01',
+  reconcile: 'M12.8 9.5A5 5 0 1 1 12.4 5.6|M13 2.5v3.3H9.7',
+  assign: 'M2 8h11.5M13.5 3.5H9a2.5 2.5 0 0 0-2.5 2.5v4A2.5 2.5 0 0 0 9 12.5h4.5',
+  pulse: 'M1.5 8h3l2-5 3 10 2-5h3',
+  container: 'M2 4.5h12v7.5H2V4.5Z|M5.2 6.8v3M8 6.8v3M10.8 6.8v3',
+  forward: 'M2.5 5h10.5M10.5 2.5 13 5l-2.5 2.5M13.5 11H3M5.5 8.5 3 11l2.5 2.5',
+  signpost: 'M3 4h8.5l2 2.2-2 2.3H3V4Z|M7.5 2v2M7.5 8.5V14',
+  network: 'M6 2h4v3.5H6V2ZM2 10.5h4V14H2v-3.5ZM10 10.5h4V14h-4v-3.5Z|M8 5.5V8M4 10.5V8h8v2.5',
 } as const;
 
 export type IconName = keyof typeof PATHS;
@@ -65,6 +73,25 @@ export function Icon({
       ))}
     </svg>
   );
+}
+
+/** Each component has the same icon wherever it appears. The keys are program names. */
+const COMPONENT_ICONS = new Map<string, IconName>([
+  ['etcd', 'disk'],
+  ['kube-apiserver', 'door'],
+  ['kube-controller-manager', 'reconcile'],
+  ['kube-scheduler', 'assign'],
+  ['cloud-controller-manager', 'cloud'],
+  ['kubelet', 'pulse'],
+  ['containerd', 'container'],
+  ['kube-proxy', 'forward'],
+  ['coredns', 'signpost'],
+  ['cni', 'network'],
+]);
+
+export function ComponentIcon({ program }: { readonly program: string }): ReactNode {
+  const name = COMPONENT_ICONS.get(program);
+  return name && <Icon name={name} />;
 }
 
 export function Crown({
