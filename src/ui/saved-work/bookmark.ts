@@ -1,0 +1,46 @@
+// Where the student stopped on the path from the opening through the tour to the lessons. fixtures/bookmark-1.json is an example.
+import { create } from 'zustand';
+import { isObject } from '../../lib/json.ts';
+import { recall, remember } from '../base/remembered.ts';
+import { addProgress } from './progress.ts';
+
+const KEY = 'bookmark-1';
+
+/** The tour's name in bookmarks and progress files. Plain `tour` is the released name of lesson 1. */
+export const TOUR_ID = 'tour:architecture';
+export const TOUR_TITLE = 'Tour: the architecture in ten minutes';
+
+export interface Bookmark {
+  /** `TOUR_ID`, or the bundled lesson that the student opened last. */
+  readonly name?: string;
+  /** The index of the stop at which the student left an unfinished tour. */
+  readonly tourStop?: number | undefined;
+}
+
+/** Ignores invalid parts. */
+export function parseBookmark(text: string | undefined): Bookmark {
+  try {
+    const value: unknown = JSON.parse(text ?? '{}');
+    const { name, tourStop } = isObject(value) ? value : {};
+    return {
+      ...(typeof name === 'string' && { name }),
+      ...(typeof tourStop === 'number' && Number.isInteger(tourStop) && tourStop > 0 && { tourStop }),
+    };
+  } catch {
+    // Without a bookmark, the path continues after the last finished lesson.
+    return {};
+  }
+}
+
+export const useBookmark = create<Bookmark>()(() => parseBookmark(recall(KEY)));
+
+export function setBookmark(change: Bookmark): void {
+  useBookmark.setState(change);
+  remember(KEY, JSON.stringify(useBookmark.getState()));
+}
+
+/** Records the stop that the tour is showing. Reaching the last one completes the tour. */
+export function recordTourStop(stop: number, isLast: boolean): void {
+  setBookmark({ name: TOUR_ID, tourStop: isLast || stop === 0 ? undefined : stop });
+  if (isLast) addProgress({ lesson: TOUR_ID, title: TOUR_TITLE, isDone: true, answers: [] });
+}
