@@ -16,6 +16,8 @@ export interface Headline {
   readonly rank: number;
   readonly bad: boolean;
   readonly says: string;
+  /** Replaces `says` while a student has to work out which part is missing. */
+  readonly symptom?: string | undefined;
   readonly next?: Countdown | undefined;
   /** Further sentences. */
   readonly more?: string | undefined;

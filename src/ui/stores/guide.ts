@@ -16,12 +16,17 @@ export interface Guide {
   /**
    * `future`: questions will come, so the page predicts nothing. `prediction`: a question is open, so it explains nothing either.
    * `exercise`: it also hides the faults, which the learner must find.
+   * `symptoms`: the builder says what doesn't work, but not which part is missing.
    */
-  readonly veil?: 'future' | 'prediction' | 'exercise' | undefined;
+  readonly veil?: 'future' | 'prediction' | 'exercise' | 'symptoms' | undefined;
+  /** In the builder's rounds, the terminal is the only view of the cluster. */
+  readonly hidesCluster?: boolean;
 }
 
 export const useGuide = create<Guide>()(() => ({ isOpen: false, inspects: false }));
 
 export const useVeil = (): Guide['veil'] => useGuide((guide) => guide.veil);
+
+export const useHidesCluster = (): boolean => useGuide((guide) => guide.hidesCluster === true);
 
 export const askForDiagnosis = (): void => useGuide.setState({ veil: undefined, hasAsked: true });
