@@ -12,14 +12,15 @@ export function chooseTheme(theme: Theme): void {
   show(theme);
 }
 
-/** Shows the user's earlier choice. Without one, it follows the system. */
+/** Shows the user's earlier choice. Without one it follows the system, as it must when the system forces its own background. */
 export function startTheme(): void {
   const system = matchMedia('(prefers-color-scheme: dark)');
+  const forced = matchMedia('(forced-colors: active)');
   const update = (): void => {
-    const kept = recall('theme');
+    const kept = forced.matches ? undefined : recall('theme');
     show(kept === 'light' || kept === 'dark' ? kept : system.matches ? 'dark' : 'light');
   };
-  system.addEventListener('change', update);
+  for (const query of [system, forced]) query.addEventListener('change', update);
   update();
 }
 

@@ -41,7 +41,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   const hasCharts = useView((state) => state.charts !== undefined);
   const inspector = hasSelection && hasStory && (
     <Boundary part="The inspector" area="inspector">
-      <Inspector />
+      <Inspector isEmbedded />
     </Boundary>
   );
   // A recording brings its own view when it is ready.

@@ -1,9 +1,11 @@
-import { type ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
 import { OPENING } from '../examples/examples.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
 import { useDoubleClick } from '../inside/open.ts';
+import { useHasMapPreview } from '../widgets/panes/frame-store.ts';
+import { useSelectionInView } from './selection-in-view.ts';
 import css from './stage.module.css';
 
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
@@ -17,6 +19,7 @@ export function Stage({
   mapTools,
 }: {
   readonly mapTools?: ReactNode;
+  /** Another tab of a phone is in front. A lesson still shows a preview there. */
   readonly isHidden?: boolean;
 }): ReactNode {
   const mode = useView((view) => view.mode);
@@ -24,9 +27,12 @@ export function Stage({
   const inside = useView((view) => view.inside?.view);
   const map = mode === 'apps' ? <AppsView /> : <ClusterMap tools={mapTools} />;
   const drawing = useView((view) => view.drawing);
+  const stage = useRef<HTMLDivElement>(null);
+  const isPreview = useHasMapPreview();
+  useSelectionInView(stage, isPreview);
   useDoubleClick();
   return (
-    <div className={css.stage} hidden={isHidden}>
+    <div ref={stage} className={css.stage} hidden={isHidden && !isPreview} data-preview={isPreview || undefined}>
       {example !== undefined && example.name !== OPENING.name && (
         <div className={css.steps}>
           <Boundary part="The list of steps">

@@ -4,18 +4,30 @@ import { applyFault, affects } from '../palette/fault-drag.ts';
 import { useRun } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
 import type { Target } from '../../observe/model/target.ts';
+import { closeInspector } from '../widgets/panes/close-inspector.tsx';
 import css from './actions.module.css';
 
 /** On a touch screen, users tap a target and then its fault. */
-export function FaultActions({ target }: { readonly target: Target }): ReactNode {
+export function FaultActions({
+  target,
+  isInSheet,
+}: {
+  readonly target: Target;
+  readonly isInSheet: boolean;
+}): ReactNode {
   const run = useRun();
   useTick('machines', 'faults');
   const faults = FAULTS.filter((fault) => fault.common && affects(run, fault, target)).reverse();
   if (faults.length === 0) return null;
+  const apply = (name: string): void => {
+    applyFault(run, name, target);
+    // The map and the status line need the room to show the result.
+    if (isInSheet) closeInspector(run);
+  };
   return (
     <div className={`${css.actions} ${css.faults}`} role="group" aria-label="faults of the selection">
       {faults.map(({ name, label }) => (
-        <button key={name} type="button" onClick={() => applyFault(run, name, target)}>
+        <button key={name} type="button" onClick={() => apply(name)}>
           {label}
         </button>
       ))}

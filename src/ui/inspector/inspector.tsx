@@ -1,6 +1,8 @@
-import { useMemo, type ReactNode } from 'react';
+import { useEffect, useMemo, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
+import { openPanel, useScreen, useSheet } from '../widgets/panes/frame-store.ts';
+import { useIsPhone } from '../widgets/panes/phone.ts';
 import { Crown, Icon } from '../base/icons.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
 import { FaultActions } from './fault-actions.tsx';
@@ -9,7 +11,7 @@ import { purposeOf } from './purpose.ts';
 import { subjectOf, type Subject } from '../../explain/subject.ts';
 import { colourOf, NO_COLOUR, revisionOf } from '../../observe/model/colours.ts';
 import { readAs } from '../../observe/store/stored.ts';
-import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
 import { targetId, type InspectorTab } from '../stores/view-store.ts';
 import { eventsOf } from '../records/event-list.tsx';
@@ -55,10 +57,8 @@ function hasTab(tab: InspectorTab, { target, stored, host, involved }: Subject):
 }
 
 /** Everything about the selected part: its purpose, its state, the parts that it works with, and the reasons. */
-export function Inspector(): ReactNode {
+export function Inspector({ isEmbedded = false }: { readonly isEmbedded?: boolean }): ReactNode {
   const selected = useView((view) => view.selected);
-  const wanted = useView((view) => view.tab);
-  const set = useView((view) => view.set);
   const world = useWorld('machines', 'objects', 'pods', 'raft');
   const tick = useTick('machines', 'objects', 'pods');
   const history = useTrace((state) => state.model.history);
@@ -67,19 +67,11 @@ export function Inspector(): ReactNode {
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
     [world, history, selected, tick],
   );
-  const events = useMemo(
-    () => (subject?.involved === undefined ? 0 : eventsOf(world, subject.involved).length),
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
-    [world, subject, tick],
-  );
-  const machines = useRunState((state) => state.machines);
-  // A user who came with a question needs the room for its answer.
-  const isAsked = useView(({ asked }) => asked?.isDirect === true && asked.about === (selected && targetId(selected)));
+  const sheet = useSheetSize(isEmbedded);
   if (subject === undefined) return null;
-  const tab = hasTab(wanted, subject) ? wanted : 'why';
-  const purpose = purposeOf(subject.target, machines, subject.involved?.kind);
+  const isShort = sheet === 'short';
   return (
-    <aside className={css.inspector} aria-label="inspector">
+    <aside className={css.inspector} aria-label="inspector" data-sheet={sheet}>
       <header className={css.head}>
         <Glyph subject={subject} />
         <div>
@@ -88,10 +80,56 @@ export function Inspector(): ReactNode {
           </h2>
           <p>{subject.under}</p>
         </div>
-        <LookInside inside={cutawayOf(subject.target)} />
+        {!isShort && <LookInside inside={cutawayOf(subject.target)} />}
+        {sheet !== undefined && (
+          <button
+            type="button"
+            className={css.lookInside}
+            aria-expanded={!isShort}
+            onClick={() => openPanel('inspector', isShort)}
+          >
+            {isShort ? 'Details' : 'Less'}
+          </button>
+        )}
         <CloseInspector />
       </header>
-      <FaultActions target={subject.target} />
+      <FaultActions target={subject.target} isInSheet={sheet !== undefined} />
+      {!isShort && <Details subject={subject} />}
+    </aside>
+  );
+}
+
+/** Undefined: the window is large enough for a column, or an embed lays it out. */
+function useSheetSize(isEmbedded: boolean): 'short' | 'expanded' | undefined {
+  const { view } = useRun();
+  const { isExpanded } = useSheet();
+  const hasRoom = useScreen((screen) => screen.tab === 'cluster');
+  useEffect(
+    () => view.subscribe(({ selected }) => selected === undefined && useSheet.setState({ isExpanded: false })),
+    [view],
+  );
+  if (!useIsPhone() || isEmbedded) return undefined;
+  return isExpanded && hasRoom ? 'expanded' : 'short';
+}
+
+function Details({ subject }: { readonly subject: Subject }): ReactNode {
+  const selected = useView((view) => view.selected);
+  const wanted = useView((view) => view.tab);
+  const set = useView((view) => view.set);
+  const world = useWorld('objects');
+  const tick = useTick('objects');
+  const events = useMemo(
+    () => (subject.involved === undefined ? 0 : eventsOf(world, subject.involved).length),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- as above
+    [world, subject, tick],
+  );
+  const machines = useRunState((state) => state.machines);
+  // A user who came with a question needs the room for its answer.
+  const isAsked = useView(({ asked }) => asked?.isDirect === true && asked.about === (selected && targetId(selected)));
+  const tab = hasTab(wanted, subject) ? wanted : 'why';
+  const purpose = purposeOf(subject.target, machines, subject.involved?.kind);
+  return (
+    <>
       {purpose !== undefined && !isAsked && <p className={css.purpose}>{purpose}</p>}
       <Boundary part="The action bar" shows={selected}>
         <Actions target={subject.target} />
@@ -123,7 +161,7 @@ export function Inspector(): ReactNode {
           <Tab tab={tab} subject={subject} />
         </Boundary>
       </div>
-    </aside>
+    </>
   );
 }
 

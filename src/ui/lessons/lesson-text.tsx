@@ -1,4 +1,4 @@
-import { use, useState, type ReactNode } from 'react';
+import { Fragment, use, useState, type ReactNode } from 'react';
 import type { Judge } from '../../course/judge.ts';
 import type { Part } from '../../course/lesson.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
@@ -17,6 +17,7 @@ import css from './lesson.module.css';
 import { openLesson } from './open-lesson.ts';
 import { Button, CommandText, Language } from './parts.tsx';
 import { shortName } from './predictions.ts';
+import { ShowButtons } from './show-buttons.tsx';
 
 const ExplanationOf = late(async () => (await import('../why/explanation.tsx')).ExplanationOf);
 
@@ -94,7 +95,12 @@ export function Parts({ parts, judge, fill = judge.fill }: PartsProps): ReactNod
     if (part.kind === 'why') return <Why key={part.line} words={judge.command(part.target)} />;
     const { line, select, tab } = part;
     const target = select === undefined ? undefined : judge.target(select);
-    return target && tab && <Inspect key={line} target={target} tab={tab} />;
+    return (
+      <Fragment key={line}>
+        <ShowButtons show={part} judge={judge} />
+        {target && tab && <Inspect target={target} tab={tab} />}
+      </Fragment>
+    );
   });
 }
 

@@ -1,6 +1,8 @@
-import { useReactFlow, useStore } from '@xyflow/react';
+import { useReactFlow, useStore, useStoreApi } from '@xyflow/react';
 import { useEffect, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
 import { shallow } from 'zustand/shallow';
+import { useRun } from '../session/use-run.ts';
+import { targetId } from '../stores/view-store.ts';
 import type { Size } from '../stores/map-layout.ts';
 import type { Lens } from './node-cards.tsx';
 
@@ -31,6 +33,7 @@ export function useLens({ width, height }: Size, scale: number): Lens | undefine
   useEffect(() => {
     if (getZoom() === 1) moveCamera('fit');
   }, [getZoom, width, height]);
+  usePanToTarget(width);
   const [column = 0, row = 0, zoom = 1] = useStore(
     ({ transform: [x, y, zoom] }) => [Math.floor(-x / STEP), Math.floor(-y / STEP), zoom],
     shallow,
@@ -45,15 +48,42 @@ export function useLens({ width, height }: Size, scale: number): Lens | undefine
   }, [column, row, zoom, scale, width, height]);
 }
 
+/** Pans a zoomed map to whatever gets the keyboard's focus, and to the selection when the inspector narrows the map. */
+function usePanToTarget(width: number): void {
+  const flow = useStoreApi();
+  const { view } = useRun();
+  useEffect(() => {
+    const panTo = (element: Element | null): void => {
+      const { domNode, transform, panBy } = flow.getState();
+      if (element === null || transform[2] === 1 || !domNode?.contains(element)) return;
+      const [pane, box] = [domNode.getBoundingClientRect(), element.getBoundingClientRect()];
+      void panBy({
+        x: Math.max(pane.left - box.left, Math.min(0, pane.right - box.right)),
+        y: Math.max(pane.top - box.top, Math.min(0, pane.bottom - box.bottom)),
+      });
+    };
+    const { selected } = view.getState();
+    if (selected !== undefined) panTo(document.querySelector(`[data-target="${CSS.escape(targetId(selected))}"]`));
+    // The browser scrolls to the focus first, and React Flow undoes that before the next frame.
+    const onFocus = (): void => void requestAnimationFrame(() => panTo(document.querySelector(':focus-visible')));
+    addEventListener('focusin', onFocus);
+    return () => removeEventListener('focusin', onFocus);
+  }, [flow, view, width]);
+}
+
+/** The usual limit between the two clicks of a double click, in milliseconds. */
+const DOUBLE_CLICK_TIME = 500;
+
 /**
- * The size that the map fills. When a click on a small part opens the inspector, the map keeps its size until the pointer has left it,
- * so that a double click hits the same part twice. A part that the inspector would cover makes the map fit at once.
+ * The size that the map fills. When a click on a small part opens the inspector, the map keeps its size for a moment, so that a double
+ * click hits the same part twice. A part that the inspector would cover makes the map fit at once.
  */
 export function usePaneSize(pane: RefObject<HTMLElement | null>): Size | undefined {
   const [size, setSize] = useState<Size>();
   useLayoutEffect(() => {
     const element = pane.current;
     if (element === null) return undefined;
+    let timer: number | undefined;
     let before = { rest: '', width: 0 };
     const fit = (): void => {
       const { clientWidth: width, clientHeight: height } = element;
@@ -66,12 +96,15 @@ export function usePaneSize(pane: RefObject<HTMLElement | null>): Size | undefin
       const isHeld =
         rest === before.rest && width < before.width && (part?.getBoundingClientRect().right ?? right) < right;
       before = { rest, width };
-      if (!isHeld) fit();
+      clearTimeout(timer);
+      if (isHeld) timer = window.setTimeout(fit, DOUBLE_CLICK_TIME);
+      else fit();
     });
     fit();
     observer.observe(element);
     element.addEventListener('pointerleave', fit);
     return () => {
+      clearTimeout(timer);
       observer.disconnect();
       element.removeEventListener('pointerleave', fit);
     };

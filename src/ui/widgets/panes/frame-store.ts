@@ -5,6 +5,7 @@ import { useGuide } from '../../stores/guide.ts';
 import { recall, remember } from '../../base/remembered.ts';
 import {
   frameOf,
+  hasMapPreview,
   parseChoice,
   phoneFrameOf,
   withOpen,
@@ -30,6 +31,9 @@ export const useScreen = create<{ readonly isWork: boolean; readonly tab: PhoneT
   tab: 'cluster',
 }));
 
+/** On a phone, the inspector shows only a name and its faults until the user asks for more. */
+export const useSheet = create<{ readonly isExpanded: boolean }>()(() => ({ isExpanded: false }));
+
 function choose(choice: Choice): void {
   useChoice.setState(choice);
   remember(KEY, JSON.stringify(choice));
@@ -44,6 +48,7 @@ export function openPanel(panel: Panel, open: boolean): void {
   const choice = useChoice.getState();
   if (!isPhoneNow()) return choose(withOpen(choice, useScreen.getState().isWork, panel, open));
   if (panel === 'timeline') choose(withOpen({ ...choice, alone: undefined }, true, panel, open));
+  if (panel === 'inspector') useSheet.setState({ isExpanded: open });
   const isInCluster = panel === 'inspector' || panel === 'timeline';
   if (open) useScreen.setState({ tab: isInCluster ? 'cluster' : panel === 'lesson' ? 'lesson' : 'terminal' });
 }
@@ -114,8 +119,24 @@ export function useHasInspector(): boolean {
 export function useFrame(): Frame {
   const size = useSyncExternalStore(watchRoom, roomNow);
   const choice = useChoice();
-  const { isWork, tab } = useScreen();
+  const tab = useScreen((screen) => screen.tab);
   const isPhone = useIsPhone();
+  const scene = useScene();
+  return useMemo(
+    () => (isPhone ? phoneFrameOf(size, choice, scene, tab) : frameOf(size, choice, scene)),
+    [size, choice, isPhone, tab, scene],
+  );
+}
+
+export function useHasMapPreview(): boolean {
+  const size = useSyncExternalStore(watchRoom, roomNow);
+  const tab = useScreen((screen) => screen.tab);
+  const scene = useScene();
+  return useIsPhone() && hasMapPreview(size, scene, tab);
+}
+
+function useScene(): Scene {
+  const isWork = useScreen((screen) => screen.isWork);
   const hasLesson = useGuide((guide) => guide.isOpen);
   const hasInspector = useHasInspector();
   const side = useView((view): Scene['side'] =>
@@ -125,8 +146,8 @@ export function useFrame(): Frame {
   const hasTray = useGuide((guide) => guide.tray !== undefined);
   const hasTallPicture = useView((view) => view.inside !== undefined) || hasTray;
   const charts = useView((view) => view.charts);
-  return useMemo(() => {
-    const scene = { isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts };
-    return isPhone ? phoneFrameOf(size, choice, scene, tab) : frameOf(size, choice, scene);
-  }, [size, choice, isPhone, tab, isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts]);
+  return useMemo(
+    () => ({ isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts }),
+    [isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts],
+  );
 }

@@ -112,8 +112,20 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   };
 }
 
+/** From this width, a phone on its side has two columns. app.module.css has the same number. */
+const TWO_COLUMNS = 38;
+
+/** A lesson keeps part of the map next to its text and its terminal, unless the on-screen keyboard or the content needs the room. */
+export function hasMapPreview({ width, height }: Size, scene: Scene, tab: PhoneTab): boolean {
+  if (!scene.hasLesson || scene.hasTallPicture || tab === 'cluster') return false;
+  if (tab === 'terminal' && scene.needsHeight) return false;
+  return height >= (width >= TWO_COLUMNS ? 16 : 34);
+}
+
 /** The chosen tab fills a phone. Nothing is resized there. */
-export function phoneFrameOf({ height }: Size, { work }: Choice, scene: Scene, tab: PhoneTab): Frame {
+export function phoneFrameOf(room: Size, { work }: Choice, scene: Scene, tab: PhoneTab): Frame {
+  const { height } = room;
+  const showsMap = tab === 'cluster' || hasMapPreview(room, scene, tab);
   const panel = (open: boolean, size = 0): PanelFrame =>
     open ? { open, size, taken: size, least: size, most: size } : ABSENT;
   // The inspector and the charts together would cover the picture.
@@ -121,7 +133,7 @@ export function phoneFrameOf({ height }: Size, { work }: Choice, scene: Scene, t
   const hasTimeline = charts > 0 ? !scene.hasInspector : work?.open.timeline === true;
   return {
     lesson: panel(tab === 'lesson'),
-    inspector: panel(tab === 'cluster' && scene.hasInspector, height * 0.42),
+    inspector: panel(showsMap && scene.hasInspector, Math.max(12, height * 0.42)),
     timeline: panel(tab === 'cluster' && hasTimeline, charts || TIMELINE.line),
     dock: panel(tab === 'terminal'),
     records: ABSENT,

@@ -1,0 +1,55 @@
+import { useEffect, type RefObject } from 'react';
+import { useView } from '../session/use-run.ts';
+import { targetId } from '../stores/view-store.ts';
+
+/** Pixels around a target, for its selection ring. */
+const MARGIN = 6;
+
+/** Scrolls the picture to the selection, and keeps it there while panels open around it, until the user takes over. */
+export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPreview: boolean): void {
+  const selected = useView((view) => view.selected);
+  useEffect(() => {
+    const picture = stage.current;
+    if (picture === null || (selected === undefined && !isPreview)) return undefined;
+    const reveal = (): void => {
+      const target = selected && picture.querySelector(`[data-target="${CSS.escape(targetId(selected))}"]`);
+      if (isPreview)
+        scrollTo(target?.closest('[data-target^="machine:"]') ?? defaultSubject(picture), picture, 'start');
+      scrollTo(target, picture, 'nearest');
+    };
+    let frame = 0;
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame);
+      // The map needs a frame to lay itself out for the new size.
+      frame = requestAnimationFrame(() => (frame = requestAnimationFrame(reveal)));
+    });
+    const listening = new AbortController();
+    const stop = (): void => {
+      cancelAnimationFrame(frame);
+      observer.disconnect();
+      listening.abort();
+    };
+    observer.observe(picture);
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      picture.addEventListener(type, stop, { capture: true, passive: true, signal: listening.signal });
+    return stop;
+  }, [stage, selected, isPreview]);
+}
+
+/** The visitors if there are any, and otherwise the workers. */
+function defaultSubject(picture: Element): Element | null {
+  const visitors = picture.querySelector('[aria-label="requests"]')?.closest('[data-target]');
+  return visitors ?? picture.querySelector('[data-target^="machine:worker-"]');
+}
+
+/** `scrollIntoView` would also move clipped boxes, and the page around an embed. */
+function scrollTo(target: Element | null | undefined, picture: Element, block: 'start' | 'nearest'): void {
+  if (!target) return;
+  for (let pane = target.parentElement; pane !== null && pane !== picture; pane = pane.parentElement) {
+    if (getComputedStyle(pane).overflowY !== 'auto') continue;
+    const [outer, inner] = [pane.getBoundingClientRect(), target.getBoundingClientRect()];
+    const toTop = inner.top - outer.top - MARGIN;
+    const toBottom = inner.bottom - outer.bottom + MARGIN;
+    pane.scrollTop += block === 'start' ? toTop : Math.min(toTop, Math.max(0, toBottom));
+  }
+}
