@@ -37,7 +37,7 @@ test('three common faults come first; the page remembers that all were opened', 
 
 test('a clicked fault waits for a target, says so, and is put on the machine that is clicked', async () => {
   await fault('Power off').click();
-  await expect(page.getByText('Power off: click a machine, Esc to cancel')).toBeVisible();
+  await expect(page.getByText('Power off: click a machine (or ↓ and Enter), Esc to cancel')).toBeVisible();
   await expect(machine('worker-2')).toHaveAttribute('data-accepts', 'power-off');
   await expect(cluster.target('component:worker-2/kubelet')).not.toHaveAttribute('data-accepts');
   await page.keyboard.press('Escape');
@@ -86,7 +86,7 @@ test('the keyboard arms a fault, previews it on each stop and puts it there', as
     .or(page.getByRole('tab', { name: 'Reality' }))
     .focus();
   await page.keyboard.press('x');
-  await expect(page.getByText('Cut network: click a machine or a link, Esc to cancel')).toBeVisible();
+  await expect(page.getByText('Cut network: click a machine or a link (or ↓ and Enter), Esc to cancel')).toBeVisible();
   await machine('worker-2').focus();
   await expect(card()).toHaveText('Cut network: worker-2');
   await page.keyboard.press('Enter');

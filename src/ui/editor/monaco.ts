@@ -157,6 +157,8 @@ export function createCode(element: HTMLElement, options?: monaco.editor.IStanda
     stickyScroll: { enabled: false },
     padding: { top: 4 },
     ariaLabel: 'manifest',
+    // A page can't detect a screen reader, and without this Monaco gives it no text.
+    accessibilitySupport: 'on',
     ...options,
   });
   indentOnEnter(code);

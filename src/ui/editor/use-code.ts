@@ -34,6 +34,7 @@ export function useCode(
     if (draft === text) work.setDraft(path, undefined);
     const model = modelOf(path, draft ?? text, syntax);
     code.current?.setModel(model);
+    code.current?.updateOptions({ ariaLabel: `manifest ${path}. Shift+F6 goes to the editor's buttons.` });
     const changes = model.onDidChangeContent(() => {
       const value = model.getValue();
       work.setDraft(path, value === text ? undefined : value);

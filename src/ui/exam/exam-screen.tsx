@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { must } from '../../lib/assert.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { Logo } from '../base/icons.tsx';
+import { usePaneKeys } from '../commands/pane-keys.ts';
 import type { ScreenProps } from '../session/page.ts';
 import app from '../widgets/app.module.css';
 import { NoticeArea, Notices } from '../widgets/notice-area.tsx';
@@ -27,6 +28,7 @@ interface Props extends ScreenProps {
 export function ExamScreen({ exam, leave, terminal, children }: Props): ReactNode {
   const { offer, attempt, cluster, watched, retry, isRetrying, secondsLeft = 0 } = useStore(exam.state);
   const { problem, isTakenOver } = useStore(exam.storage.state);
+  usePaneKeys();
   const content = (): ReactNode => {
     if (isTakenOver) return <TakenOver />;
     if (offer) return <StartScreen exam={exam} paper={offer} />;

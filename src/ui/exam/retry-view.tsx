@@ -29,7 +29,7 @@ export function RetryView({ exam, retry, terminal }: Props): ReactNode {
         <b>{isChecking ? 'Checking your work…' : (result ?? `Retry of task ${index + 1}.`)}</b> Your exam score doesn't
         change.
       </p>
-      <article ref={article} aria-label="Task" tabIndex={0}>
+      <article data-pane ref={article} aria-label="Task" tabIndex={0}>
         <h2>{task.lesson.title}</h2>
         {score ? <Criteria criteria={score.criteria} /> : grade && <p className={app.problem}>{grade.detail}</p>}
         <TaskText text={cluster.statement} />

@@ -2,6 +2,7 @@ import { useEffect, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { shareOf } from '../../course/exam/draw.ts';
 import { must } from '../../lib/assert.ts';
+import { announce } from '../base/announce.ts';
 import { Icon } from '../base/icons.tsx';
 import { RunContext } from '../session/use-run.ts';
 import { isPhoneNow } from '../widgets/panes/phone.ts';
@@ -27,9 +28,14 @@ export function Workspace({ exam, attempt, cluster, terminal }: Props): ReactNod
   const tasks = tasksOf(attempt);
   const { lesson } = must(tasks[current]);
   const { isFlagged = false } = must(answers[current]);
+  // The focus goes straight to the terminal, past the task.
+  useEffect(
+    () => announce(`Task ${current + 1}: ${lesson.title}. Shift+F6 goes from the terminal to its text.`),
+    [current, lesson.title],
+  );
   return (
     <main className={css.workspace}>
-      <nav aria-label="Tasks">
+      <nav aria-label="Tasks" data-pane>
         {tasks.map(({ lesson: { title } }, index) => (
           <button
             key={index}
@@ -45,7 +51,7 @@ export function Workspace({ exam, attempt, cluster, terminal }: Props): ReactNod
           </button>
         ))}
       </nav>
-      <article key={`task ${current}`} aria-label="Task" tabIndex={0}>
+      <article key={`task ${current}`} aria-label="Task" tabIndex={0} data-pane>
         <p className={css.note}>
           Task {current + 1} of {tasks.length} · about {lesson.minutes} minutes
           {attempt.seed !== undefined &&

@@ -21,6 +21,7 @@ import { NoticeArea } from '../widgets/notice-area.tsx';
 import { usePageCommands } from './page-commands.ts';
 import { NoLesson, PhoneTabs } from './phone-tabs.tsx';
 import { Toolbar } from './toolbar.tsx';
+import { useVisitorNews } from './visitor-news.ts';
 
 // Both need the explanations, which are large. The first picture does not wait for them.
 const Inspector = late(async () => (await import('../inspector/inspector.tsx')).Inspector);
@@ -31,6 +32,7 @@ const Keeping = late(async () => (await import('./keeping.tsx')).Keeping);
 
 export function App(): ReactNode {
   usePageCommands();
+  useVisitorNews();
   const dragging = useView((view) => (view.drag !== undefined && view.armed === undefined) || view.pull !== undefined);
   const selected = useView((view) => (view.selected === undefined ? undefined : targetName(view.selected)));
   const isTouring = useView((view) => view.isTouring);
@@ -50,6 +52,7 @@ export function App(): ReactNode {
       data-layout={isPhone ? 'phone' : layout}
       data-tab={isPhone ? tab : undefined}
     >
+      <p className="visually-hidden">F6 moves between the panes of this page, and Control+K lists its commands.</p>
       <Boundary part="The bar" area="bar">
         <Bar />
       </Boundary>

@@ -1,4 +1,5 @@
 import { isIn } from '../commands/keyboard.ts';
+import { NEXT_PANE, usePaneKeys } from '../commands/pane-keys.ts';
 import { useCommands, type Command } from '../commands/registry.ts';
 import { useShortcuts } from '../commands/shortcuts.ts';
 import { leaveCutaway, lookInside } from '../inside/open.ts';
@@ -89,6 +90,7 @@ const VIEW: readonly Command[] = [
   { name: 'Fit the map', key: '0', act: () => moveCamera('fit') },
   THEME,
   ...DOCK_COMMANDS,
+  NEXT_PANE,
   {
     name: 'Ask Why? about the selection, or open Help',
     key: '?',
@@ -125,4 +127,5 @@ export const PAGE_COMMANDS: readonly Command[] = [
 export function usePageCommands(): void {
   useCommands(PAGE_COMMANDS);
   useShortcuts();
+  usePaneKeys();
 }

@@ -77,7 +77,15 @@ export function Sheet({ title, isOurs = false, buttons, news, children }: SheetP
   }, [news]);
   return (
     <>
-      <div ref={text} className={css.text} role="group" aria-label="step" tabIndex={0}>
+      <div
+        ref={text}
+        className={css.text}
+        role="group"
+        aria-label="step"
+        aria-description={title}
+        tabIndex={0}
+        data-pane-entry
+      >
         {title !== '' && <h3 lang={isOurs ? undefined : lang}>{title}</h3>}
         {children}
         <i ref={end} className={css.end} />

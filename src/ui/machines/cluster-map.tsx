@@ -10,6 +10,7 @@ import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { HEADING, layoutOf, scaleFor, type Layout, type Size } from '../stores/map-layout.ts';
 import { moveCamera, useLens, usePaneSize } from './camera.ts';
 import { Consequence } from './consequence.tsx';
+import { useMapKeys } from './map-keys.ts';
 import css from './map.module.css';
 import { Scene } from './scene.tsx';
 import { useShownMap, type Shown } from './shown-map.ts';
@@ -21,6 +22,7 @@ const MIN_WIDE = 640;
 export function ClusterMap({ tools }: { readonly tools: ReactNode }): ReactNode {
   const pane = useRef<HTMLElement>(null);
   const size = usePaneSize(pane);
+  useMapKeys(pane);
   return (
     <main ref={pane} className={css.map} aria-label="map of the cluster">
       {size && <FittedMap size={size} isUpright={innerWidth < MIN_WIDE} tools={tools} />}
@@ -55,7 +57,7 @@ function FittedMap({ size, isUpright, tools }: { size: Size; isUpright: boolean;
     </div>
   );
   return isUpright ? (
-    <div className={css.scroller}>
+    <div className={css.scroller} role="application" aria-label="machines">
       <div style={{ height: layout.height * scale }}>
         <Scene {...scene} />
       </div>
@@ -107,6 +109,7 @@ function ZoomedScene({ size, toolbar, ...scene }: ZoomedProps): ReactNode {
   return (
     <>
       <ReactFlow
+        aria-label="machines"
         minZoom={1}
         maxZoom={Math.max(3, 500 / (card?.width ?? 500))}
         translateExtent={extent}

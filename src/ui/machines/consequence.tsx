@@ -1,4 +1,4 @@
-import { Suspense, type CSSProperties, type ReactNode, type RefObject } from 'react';
+import { Suspense, useEffect, useEffectEvent, type CSSProperties, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import { useInvites } from '../examples/opening.ts';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
@@ -6,6 +6,7 @@ import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Drag, Pull } from '../stores/view-store.ts';
+import { announce } from '../base/announce.ts';
 import { Icon } from '../base/icons.tsx';
 import { useArmed } from './armed.ts';
 import css from './map.module.css';
@@ -39,11 +40,17 @@ export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | n
 }
 
 function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
+  const { label, accepts } = fault;
+  useEffect(
+    () => announce(`${label}: choose ${accepts} with the arrow keys, starting with Down. Escape cancels.`),
+    [label, accepts],
+  );
   return (
-    <p className={css.hint} role="status">
+    <p className={css.hint}>
       <Icon name={fault.icon} />
       <span>
-        <b>{fault.label}</b>: click {fault.accepts}, <kbd translate="no">Esc</kbd> to cancel
+        <b>{fault.label}</b>: click {fault.accepts} (or <kbd translate="no">↓</kbd> and <kbd translate="no">Enter</kbd>
+        ), <kbd translate="no">Esc</kbd> to cancel
       </span>
     </p>
   );
@@ -80,18 +87,39 @@ function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
           document.body,
         )
       ) : (
-        <Card text={consequenceOf(world, fault, target)} style={placeBeside(drag, pane)} />
+        <Card
+          text={consequenceOf(world, fault, target)}
+          style={placeBeside(drag, pane)}
+          isRefused={drag.over === undefined}
+        />
       )}
     </>
   );
 }
 
-function Card({ text, style }: { readonly text: Consequences; readonly style: CSSProperties }): ReactNode {
+interface CardProps {
+  readonly text: Consequences;
+  readonly style: CSSProperties;
+  readonly isRefused?: boolean;
+}
+
+function Card({ text, style, isRefused = false }: CardProps): ReactNode {
   // The first line describes the fault, and the others predict.
   const invites = useInvites();
   const lines = text.lines.slice(0, useVeil() === undefined && !invites ? undefined : 1);
+  const isArmed = useView((view) => view.armed !== undefined);
+  // The lines are in the present tense, so without the picture they would sound like news.
+  const speak = useEffectEvent((title: string) => {
+    const forecast = lines.length > 1 ? ` If you do, expect this: ${lines.slice(1).join(' ')}` : '';
+    announce(
+      isRefused
+        ? `${title}. ${lines.join(' ')}`
+        : `${isArmed ? 'Press Enter' : 'Release'} to apply ${title}.${forecast}`,
+    );
+  });
+  useEffect(() => speak(text.title), [text.title]);
   return (
-    <section className={css.consequence} style={style} role="status">
+    <section className={css.consequence} style={style} aria-label="preview, not applied yet">
       <h3>{text.title}</h3>
       {lines.map((line) => (
         <p key={line}>{line}</p>

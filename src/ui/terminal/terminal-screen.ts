@@ -1,6 +1,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
 import type { ShellPlace } from '../../cli/terminal/messages.ts';
+import { announce } from '../base/announce.ts';
 import { CTRL_W, deletesWord } from '../commands/keyboard.ts';
 import { reportProblem } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
@@ -8,6 +9,7 @@ import { LineWidth } from './line-width.ts';
 import { createPastVeil } from './past-veil.ts';
 import { PastedLines } from './pasted-lines.ts';
 import { bare, colours, columns, dim, fontSize, spaced } from './screen-style.ts';
+import { announceEdit, TERMINAL_HELP, Transcript } from './transcript.ts';
 import { TypeAhead } from './type-ahead.ts';
 import { createScreenWriter } from './screen-writer.ts';
 import {
@@ -56,16 +58,21 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     scrollback: 5_000,
     convertEol: true,
     allowProposedApi: false,
+    // That mode would read the whole prompt again at each key, since we redraw it. The transcript speaks instead.
     screenReaderMode: false,
     theme: colours(place),
   });
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(place);
+  terminal.textarea?.setAttribute('aria-description', TERMINAL_HELP);
+  const transcript = new Transcript(session, PROMPT);
+  place.before(transcript.element);
   const keys = new TypeAhead(run, session, (key) => (key.startsWith(PASTED) ? pasteText(key) : take(key)));
   const wantsEscape = (): boolean =>
     line.search !== undefined || (keys.isHolding && !run.terminals.readyEditors.has(session));
   terminal.attachCustomKeyEventHandler((event) => {
+    if (transcript.review(event)) return false;
     if (!deletesWord(event)) return event.key === 'Escape' ? wantsEscape() : isForTerminal(event);
     event.preventDefault();
     if (event.type === 'keydown') terminal.input(CTRL_W);
@@ -238,6 +245,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
       else if (found.choices.length > 1)
         write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols)}\n${drawn()}`);
+      announce(found.insert === '' ? found.choices.join(', ') || 'No completions.' : line.text);
     } catch (error) {
       reportProblem('Tab completion is unavailable.', error, true);
     } finally {
@@ -245,7 +253,11 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     }
   };
 
-  const take = (data: string): void => show(type(line, data));
+  const take = (data: string): void => {
+    const typed = type(line, data);
+    if (typed.effects.length === 0) announceEdit(data, line, typed.state);
+    show(typed);
+  };
 
   const takePasted = (event: ClipboardEvent): void => {
     event.preventDefault();
@@ -312,7 +324,16 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   // The screen starts with the session's earlier output, which needs the pane's width.
   width.pane = Math.max(MIN_COLUMNS, place.clientWidth === 0 ? cols : fit.proposeDimensions()?.cols || cols);
   write(drawn());
+  let hasJoined = false;
+  /** Earlier output and other tabs are silent, and so are the commands that set up an example or play the tour. */
+  const isSpoken = (): boolean => {
+    const { session: front, isTouring, example } = run.view.getState();
+    const isScripted = isTouring || (example !== undefined && !example.isReady);
+    if (!hasJoined || front !== session || run.state.getState().replaying) return false;
+    return !isScripted || place.contains(document.activeElement);
+  };
   const leave = run.terminals.join(session, (message, at) => {
+    transcript.add(message, isSpoken());
     if (message.kind === 'output') output(message.text);
     else if (message.kind === 'echo') echo(message.text);
     else if (message.kind === 'prompt') {
@@ -325,6 +346,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     }
     past.mark(at);
   });
+  hasJoined = true;
   const typist = (lines: readonly string[]): void => {
     ahead = [...ahead, ...lines];
     if (busy)
@@ -391,6 +413,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       stopFollowingEdits();
       keys.dispose();
       past.dispose();
+      transcript.dispose();
       typing.dispose();
       terminal.dispose();
     },

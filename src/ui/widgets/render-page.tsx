@@ -5,6 +5,7 @@ import { useUpdate } from '../session/update.ts';
 import css from './boundary.module.css';
 import { Boundary, noteFailedStyles, ReloadButton, RescueContext, type Rescue } from './boundary.tsx';
 import { Notices } from './notice-area.tsx';
+import { liveRegion } from '../base/announce.ts';
 import { surviveTranslators } from '../base/translators.ts';
 
 /** Draws a page with its last boundary, and with a card for the errors that no panel shows. */
@@ -12,6 +13,7 @@ export function renderPage(root: HTMLElement, page: ReactNode, rescue: Rescue = 
   listenForErrors();
   noteFailedStyles();
   surviveTranslators();
+  liveRegion();
   const { download } = rescue;
   const downloadButton = download && (
     <button type="button" onClick={() => void download()}>

@@ -60,7 +60,11 @@ export function PaneTabs(props: PaneProps & { readonly front: Front }): ReactNod
     isLarge ? [] : [front === 'records' ? ENLARGE_RECORDS : ENLARGE_TERMINAL],
   ];
   return (
-    <div className={css.tabs}>
+    // The editor keeps Shift+Tab for itself, so its buttons are a pane of their own.
+    <div
+      className={css.tabs}
+      {...(front === 'editor' && { 'data-pane': true, role: 'group', 'aria-label': 'editor buttons' })}
+    >
       {area !== 'editor' && (
         <>
           <TabList

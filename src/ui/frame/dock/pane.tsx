@@ -43,10 +43,10 @@ export function Pane(props: PaneProps): ReactNode {
       className={`${css.pane} ${isLarge ? css.large : ''}`}
       style={{ gridArea: area }}
       data-side={area !== 'terminal' || undefined}
-      data-records={front === 'records' || undefined}
+      {...(front === 'records' && { 'data-records': true, 'data-pane': true, role: 'group', 'aria-label': 'records' })}
     >
       <PaneTabs {...props} front={front} />
-      <div className={css.body}>
+      <div className={css.body} data-pane={front !== 'records' || undefined}>
         {area === 'terminal' &&
           sessions.map((one) => (
             <div key={one} ref={leaveByEscape} className={css.fill} hidden={front !== 'terminal' || one !== session}>
