@@ -17,12 +17,13 @@ function servedPercent(world: World): number | undefined {
 
 /** Announces when the share of served requests drops, and when it has recovered. */
 export function useVisitorNews(): void {
-  const { trace } = useRun();
+  const { trace, view } = useRun();
   useEffect(() => {
     let announced = 100;
     const timer = setInterval(() => {
       const percent = servedPercent(trace.getState().live.model.world) ?? announced;
-      if (percent === announced) return;
+      // The tour has its own narration, and jumps through time.
+      if (percent === announced || view.getState().isTouring) return;
       if (percent === 100) announce('Visitors: all requests are being served again.');
       else if (announced === 100 || percent <= announced - FURTHER_DROP)
         announce(`Visitors: down to ${percent}% of requests served on time.`);
@@ -30,5 +31,5 @@ export function useVisitorNews(): void {
       announced = percent;
     }, POLL_INTERVAL);
     return () => clearInterval(timer);
-  }, [trace]);
+  }, [trace, view]);
 }

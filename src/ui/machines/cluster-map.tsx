@@ -8,6 +8,7 @@ import { useIsFirstScreen } from '../examples/opening.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { HEADING, layoutOf, scaleFor, type Layout, type Size } from '../stores/map-layout.ts';
+import { isPhoneNow } from '../widgets/panes/phone.ts';
 import { moveCamera, useLens, usePaneSize } from './camera.ts';
 import { Consequence } from './consequence.tsx';
 import { useMapKeys } from './map-keys.ts';
@@ -17,6 +18,8 @@ import { useShownMap, type Shown } from './shown-map.ts';
 
 /** In a narrower window, the map stands upright and scrolls. */
 const MIN_WIDE = 640;
+/** So it does in a narrower pane of the phone layout, beside a lesson or the inspector. */
+const MIN_WIDE_PANE = 480;
 
 /** The Machines view. */
 export function ClusterMap({ tools }: { readonly tools: ReactNode }): ReactNode {
@@ -25,7 +28,13 @@ export function ClusterMap({ tools }: { readonly tools: ReactNode }): ReactNode 
   useMapKeys(pane);
   return (
     <main ref={pane} className={css.map} aria-label="map of the cluster">
-      {size && <FittedMap size={size} isUpright={innerWidth < MIN_WIDE} tools={tools} />}
+      {size && (
+        <FittedMap
+          size={size}
+          isUpright={innerWidth < MIN_WIDE || (isPhoneNow() && size.width < MIN_WIDE_PANE)}
+          tools={tools}
+        />
+      )}
       <Consequence pane={pane} />
     </main>
   );

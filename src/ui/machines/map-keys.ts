@@ -5,7 +5,6 @@ import { isIn, keyOf, takeKeys, TEXT_FIELDS } from '../commands/keyboard.ts';
 import { readTarget } from '../palette/fault-drag.ts';
 import { useRun } from '../session/use-run.ts';
 import { isGuided } from '../stores/view-store.ts';
-import { moveCamera } from './camera.ts';
 import css from './map.module.css';
 
 type Item = HTMLElement | SVGElement;
@@ -35,13 +34,6 @@ function rowsOf(map: HTMLElement): Item[][] {
 const nearest = <T>(list: readonly T[], index: number): T | undefined =>
   list[Math.max(0, Math.min(list.length - 1, index))];
 
-/** A zoomed map can't scroll, so it zooms out when the focus leaves the view. */
-function reveal(map: HTMLElement, item: Item): void {
-  const [view, box] = [map.getBoundingClientRect(), item.getBoundingClientRect()];
-  if (box.right < view.left || box.left > view.right || box.bottom < view.top || box.top > view.bottom)
-    moveCamera('fit');
-}
-
 export function useMapKeys(pane: RefObject<HTMLElement | null>): void {
   const { view } = useRun();
   useEffect(() => {
@@ -57,7 +49,6 @@ export function useMapKeys(pane: RefObject<HTMLElement | null>): void {
       if (current === undefined && view.getState().armed === undefined) announce(HELP);
       current = item;
       machine = item.closest<Item>(MACHINE) ?? machine;
-      reveal(map, item);
     };
     const tabStop = () => [current, machine].find((item) => item?.isConnected) ?? map.querySelector<Item>(MACHINE);
 
@@ -87,6 +78,8 @@ export function useMapKeys(pane: RefObject<HTMLElement | null>): void {
       const isVertical = key === 'ArrowDown' || key === 'ArrowUp';
       // The tour and Follow step with the other keys.
       if (!(key in MACHINE_STEPS || key in PART_STEPS) || (isGuided(view.getState()) && !isVertical)) return false;
+      // While the builder holds a part, the arrows choose its slot.
+      if (document.querySelector('[data-slot]')) return false;
       const startsAiming = isVertical && view.getState().armed !== undefined && !isIn(event, TEXT_FIELDS);
       const hasLostFocus = event.target === document.body && current?.isConnected === false;
       const next = event.target === current ? neighbour(current, key) : (startsAiming || hasLostFocus) && tabStop();

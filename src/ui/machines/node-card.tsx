@@ -28,8 +28,6 @@ interface Props extends Marks {
   readonly isOpen: boolean;
   /** The map shows what a component on this machine believes. */
   readonly isBeliever: boolean;
-  /** In a grid, only one tile is a stop for Tab. */
-  readonly isTabStop: boolean;
 }
 
 export const PART_NAMES = { kubelet: 'kubelet', containerd: 'runtime', 'kube-proxy': 'kube-proxy' };
@@ -37,7 +35,7 @@ export const PART_NAMES = { kubelet: 'kubelet', containerd: 'runtime', 'kube-pro
 const MIN_TITLE_FOR_VERSION = 84;
 
 export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
-  const { view, box, magnified, look, traffic, isOpen, isBeliever, isTabStop, selected, aimed } = props;
+  const { view, box, magnified, look, traffic, isOpen, isBeliever, selected, aimed } = props;
   const marks = { selected, aimed };
   const host = view.machine.name;
   const size = { width: box.width * magnified, height: box.height * magnified };
@@ -69,7 +67,6 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
       className={`nopan ${css.card}`}
       style={{ ...size, transform: `translate(${box.x}px, ${box.y}px) scale(${1 / magnified})` }}
       {...machineProps(view, marks)}
-      tabIndex={isTabStop ? 0 : -1}
       title={card.size === 'full' ? undefined : [host, status.text, ...notes.map(({ text }) => text)].join('\n')}
       data-size={card.size}
       data-open={isOpen || undefined}

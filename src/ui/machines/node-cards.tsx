@@ -1,11 +1,11 @@
-import { useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import { REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import { countStatuses } from '../selectors/pod-status.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { useView } from '../session/use-run.ts';
 import { cardLayoutOf, OPEN_CARD } from '../stores/card-layout.ts';
-import { centreOf, type Box, type Layout, type Place } from '../stores/map-layout.ts';
+import type { Box, Layout, Place } from '../stores/map-layout.ts';
 import type { MapView } from './map-view.ts';
 import type { Marks } from './marks.ts';
 import { NodeCard } from './node-card.tsx';
@@ -28,13 +28,6 @@ interface Props {
   readonly marksOf: (host: string) => Marks;
 }
 
-const STEPS: Readonly<Record<string, readonly [number, number]>> = {
-  ArrowLeft: [-1, 0],
-  ArrowRight: [1, 0],
-  ArrowUp: [0, -1],
-  ArrowDown: [0, 1],
-};
-
 const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
@@ -42,24 +35,9 @@ const overlaps = (a: Box, b: Box): boolean =>
 export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }: Props): ReactNode {
   const cards = [...layout.cards.values()];
   const opened = useOpened(layout);
-  const [cursor, setCursor] = useState('');
-  const tabStop = layout.cards.has(cursor) ? cursor : cards[0]?.machine.name;
-  const move = (event: KeyboardEvent<HTMLElement>): void => {
-    const elements = [...event.currentTarget.children];
-    const from = cards[elements.findIndex((element) => element === event.target)];
-    const [dx, dy] = STEPS[event.key] ?? [];
-    if (layout.columns === 1 || from === undefined || dx === undefined || dy === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const { x, y } = centreOf(from);
-    const point = { x: x + dx * (from.width + 1), y: y + dy * (from.height + 1), width: 0, height: 0 };
-    const next = cards.findIndex((card) => overlaps(card, point));
-    setCursor(cards[next]?.machine.name ?? cursor);
-    (elements[next] as HTMLElement | undefined)?.focus({ preventScroll: true });
-  };
   const summary = useMemo(() => summaryOf(layout, view), [layout, view]);
   return (
-    <div role="group" aria-label={summary} onKeyDown={move}>
+    <div role="group" aria-label={summary}>
       {cards.map((place) => {
         const host = place.machine.name;
         const own = view.get(host);
@@ -74,7 +52,6 @@ export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, be
               box={isOpen ? openBox(layout, place, magnified) : place}
               traffic={traffic.nodes[host]}
               isBeliever={host === believer}
-              isTabStop={layout.columns === 1 || host === tabStop}
               {...{ magnified, look, showsCapacity, isOpen }}
               {...marksOf(host)}
             />
@@ -86,15 +63,14 @@ export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, be
 }
 
 /** The picture in words. */
-function summaryOf({ cards, columns }: Layout, view: MapView): string {
+function summaryOf({ cards }: Layout, view: MapView): string {
   const nodes = [...cards.keys()].flatMap((host) => view.get(host) ?? []);
   const off = nodes.filter(({ state }) => state === 'off').length;
   const statuses = countStatuses(
     nodes.flatMap(({ pods }) => pods),
     REAL_MARKS,
   ).map(([status, count]) => `${thousands(count)} ${status}`);
-  const hint = columns === 1 ? '' : '. Use the arrow keys to move between workers.';
-  return `${counted(nodes.length, 'worker')}${off === 0 ? '' : `, ${off} powered off`}; Pods: ${statuses.join(', ') || 'none'}${hint}`;
+  return `${counted(nodes.length, 'worker')}${off === 0 ? '' : `, ${off} powered off`}; Pods: ${statuses.join(', ') || 'none'}`;
 }
 
 /** A card opens with the selection of its machine, and stays open while the user selects parts of it. */

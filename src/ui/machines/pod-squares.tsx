@@ -28,11 +28,10 @@ interface Props extends Marks {
   readonly held?: Readonly<Record<string, string>> | undefined;
 }
 
-const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 /** Smaller squares can't be hit, so a click selects their machine. */
 const MIN_TARGET = 6;
 
-/** A machine's Pods. They are one stop for Tab, and the arrow keys go from Pod to Pod. */
+/** A machine's Pods. */
 export function PodSquares({ grid, host, look, held, selected, aimed }: Props): ReactNode {
   const run = useRun();
   const { world } = run.trace.getState().model;
@@ -40,23 +39,12 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
   if (places[0] === undefined) return null;
   if (places[0].width < MIN_TARGET) return <Specks places={places} chosen={look.chosen} />;
   const pods = places.map(({ pod }) => pod);
-  const move = (event: React.KeyboardEvent): void => {
-    const step = STEPS[event.key];
-    if (step === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    const at = pods.findIndex(({ uid }) => selected === `pod:${uid}`);
-    const pod = pods[at < 0 ? 0 : (at + step + pods.length) % pods.length];
-    if (pod !== undefined) run.view.getState().select({ kind: 'pod', uid: pod.uid, key: pod.key, host });
-  };
   return (
     <div translate="no" className={css.pods}>
       <svg
         className={css.pods}
-        tabIndex={0}
         role="group"
-        aria-label={`${counted(pods.length, 'Pod')} ${host === '' ? 'without a node' : `on ${host}`}; select one with the arrow keys`}
-        onKeyDown={move}
+        aria-label={`${counted(pods.length, 'Pod')} ${host === '' ? 'without a node' : `on ${host}`}`}
       >
         {places.map((place) => {
           const { uid, revision } = place.pod;
@@ -112,10 +100,18 @@ function looksSame(a: SquareProps, b: SquareProps): boolean {
 const Square = memo(function Square({ place, host, hasName, words, hold, colour, frame, isStale }: SquareProps) {
   const { pod, x, y, width, height } = place;
   const lines = hasName ? podLines(place, words, hold) : [];
+  const title = podTitle(pod, words, hold);
   const lineHeight = Math.min(15, height / 2 - 1);
   return (
-    <g transform={`translate(${x} ${y})`} className={css.pod} data-frame={frame} {...podProps(pod, host)}>
-      <title>{podTitle(pod, words, hold)}</title>
+    <g
+      transform={`translate(${x} ${y})`}
+      className={css.pod}
+      data-frame={frame}
+      role="button"
+      aria-label={title}
+      {...podProps(pod, host)}
+    >
+      <title>{title}</title>
       <PodMark shape={pod.shape} size={height} width={width} colour={colour} />
       {lines.map(({ text, size, isMono }, i) => (
         <text

@@ -14,7 +14,7 @@ export function TerminalStatus(): ReactNode {
   const isHeld = useGuide((guide) => guide.isHolding === true);
   const pause = useGuide(({ isOpen }) => (isOpen ? PAUSED_IN_LESSON : PAUSED));
   const isSkipping = useRunState(({ skipping }) => skipping);
-  const paused = useTrace((state) => !state.live.status.running) && !isHeld && !isSkipping;
+  const paused = useTrace(({ live: { status } }) => !status.running && status.now > 0) && !isHeld && !isSkipping;
   const guided = useView(isGuided);
   const past = useTrace(isPast) && !guided;
   const isReadOnly = useRunState((run) => run.isReadOnly === true);

@@ -21,6 +21,8 @@ export class Transcript {
   #partial = '';
   #prompt: string;
   #isRunning = false;
+  /** The running command began or printed something while the terminal was speaking. */
+  #isHeard = false;
   #reviewed: Element | undefined;
 
   constructor(session: number, prompt: string) {
@@ -33,6 +35,7 @@ export class Transcript {
   }
 
   add(message: TerminalOutput, isSpoken: boolean): void {
+    if (message.kind !== 'prompt') this.#isHeard = isSpoken;
     if (message.kind === 'output') {
       const lines = bare(this.#partial + message.text).split(/[\r\n]/);
       this.#partial = lines.pop()?.slice(0, MAX_LINE_LENGTH) ?? '';
@@ -48,9 +51,10 @@ export class Transcript {
       this.#speech.restart();
     } else if (message.kind === 'prompt') {
       if (this.#partial !== '') this.#append('div', [this.#partial]);
-      if (isSpoken && this.#isRunning) this.#speech.end(message.text === this.#prompt ? '' : message.text);
+      if (isSpoken && this.#isHeard) this.#speech.end(message.text === this.#prompt ? '' : message.text);
       this.#partial = '';
       this.#isRunning = false;
+      this.#isHeard = false;
       this.#prompt = message.text;
     }
   }

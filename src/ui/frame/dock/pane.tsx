@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { EtcdLog } from '../../etcd-log/etcd-log.tsx';
 import { EventList } from '../../records/event-list.tsx';
 import { useView } from '../../session/use-run.ts';
+import { useHidesCluster } from '../../stores/guide.ts';
 import { TouchKeys } from '../../terminal/touch-keys.tsx';
 import { Boundary, late } from '../../widgets/boundary.tsx';
 import css from '../../widgets/panes/dock.module.css';
@@ -37,6 +38,7 @@ export function Pane(props: PaneProps): ReactNode {
   const isLarge = useView((view) =>
     front === 'records' ? view.large : view.largeLeft && area === 'terminal' && (hasEditor || !view.edited),
   );
+  const hidesCluster = useHidesCluster();
   const Records = RECORDS[right];
   return (
     <div
@@ -64,7 +66,7 @@ export function Pane(props: PaneProps): ReactNode {
         )}
         {front === 'records' && (
           <Boundary key={right} part="This tab">
-            <Records />
+            {hidesCluster ? <p className={css.loading}>This tab is hidden in this round.</p> : <Records />}
           </Boundary>
         )}
       </div>
