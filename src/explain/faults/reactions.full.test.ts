@@ -111,7 +111,9 @@ async function heal(run: Watched): Promise<void> {
 
 async function becomesNotReady(run: Watched, node: string): Promise<void> {
   const { next } = await run.until(
-    /, but the cluster hasn't noticed yet\. It will mark .* NotReady in about \d:\d\d\./,
+    node.startsWith('cp-')
+      ? /, but the cluster still lists the node as Ready\. It will mark .* NotReady in about \d:\d\d\./
+      : /, but the cluster hasn't noticed yet\. It will mark .* NotReady in about \d:\d\d\./,
   );
   await run.comes(must(next), () => isSilent(run.cluster.view, node));
 }
@@ -164,7 +166,8 @@ describe('the cluster reacts as predicted', () => {
       `pause ${host}/kube-apiserver`,
       ['own-server-lost', 'lease-passes', 'node-silent'],
       82 * SECOND,
-      () => run.until(/^cp-\d depends on its own API server, which is down, but the cluster hasn't noticed yet/),
+      () =>
+        run.until(/^cp-\d depends on its own API server, which is down, but the cluster still lists the node as Ready/),
     );
     expect(diagnoseMachine(run.model, host)).toMatchObject({ state: 'down', causes: [{ action: { fault: 'pause' } }] });
   });

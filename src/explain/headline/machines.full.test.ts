@@ -157,7 +157,7 @@ test('a zone outage has one name and one prediction @sweep', async () => {
   const { world } = run.model;
   const fault = `zone-outage ${world.machines.get('cp-1')?.zone}`;
   run.cluster.fault(fault);
-  const zone = /^The zone \S+ has no power: 5 machines are off, but the cluster hasn't/;
+  const zone = /^The zone \S+ has no power: 5 machines are off, but the cluster still lists them as Ready/;
   await run.cluster.runFor(5 * SECOND);
   await run.until(zone, 1);
   await run.cluster.runFor(20 * SECOND);

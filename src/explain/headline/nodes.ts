@@ -2,6 +2,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
 import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
+import { processOf } from '../../observe/model/leaders.ts';
 import { nodeReady, podsOf } from '../../observe/model/pods.ts';
 import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import type { World } from '../../observe/model/world.ts';
@@ -108,13 +109,16 @@ function ofUndetectedFailure(moment: Moment, names: readonly string[]): Headline
   const marked = names.length > 1 ? 'them' : singleNode;
   // A late renewal can still get through.
   const text = `${found.kind === 'hindered' ? 'Without a heartbeat, it' : 'It'} will mark ${marked} NotReady`;
+  // etcd and the standby components react to the loss of a control plane machine long before its Node changes.
+  const isControlPlane = hosts.some((name) => processOf(world, name, 'kube-apiserver') !== undefined);
+  const belief = isControlPlane ? `still lists ${marked} as Ready` : "hasn't noticed yet";
   return [
     {
       topic: 'node-silent',
       // The news of an election must not hide the loss of a zone.
       rank: found.kind === 'zone' ? Rank.controlPlane : Rank.machine,
       bad: true,
-      says: `${reason}, but the cluster hasn't noticed yet.`,
+      says: `${reason}, but the cluster ${belief}.`,
       next: at === undefined ? undefined : { text, at, margin: 7 * SECOND },
       more: failedVisits(moment),
       subject: { kind: 'machine', host },
