@@ -1,6 +1,7 @@
 import { useEffect, useRef, type ComponentType, type ReactNode } from 'react';
 import { CUTAWAY_NAMES, type CutawayName } from '../../observe/model/cutaways.ts';
 import { partState, type PartName } from '../../observe/selectors/installed-parts.ts';
+import { ComponentIcon } from '../base/icons.tsx';
 import { Consequence } from '../machines/consequence.tsx';
 import { useRun, useTrace, useView } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
@@ -44,7 +45,15 @@ const NEEDS: Readonly<Record<CutawayName, PartName>> = {
   scheduler: 'kube-scheduler',
 };
 
-const TABS = CUTAWAY_NAMES.map((value) => ({ value, children: VIEWS[value].tab }));
+const TABS = CUTAWAY_NAMES.map((value) => ({
+  value,
+  children: (
+    <>
+      <ComponentIcon program={value === 'network' ? 'kube-proxy' : NEEDS[value]} />
+      {VIEWS[value].tab}
+    </>
+  ),
+}));
 
 /** One component from the inside, in place of the map. */
 export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
@@ -61,7 +70,6 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
   return (
     <main className={css.pane}>
       <section ref={pane} className={css.cutaway} aria-label={title} tabIndex={-1} data-slide={isSlide}>
-        {isSlide && <p className={css.title}>{title}</p>}
         <nav className={css.breadcrumb} aria-label="breadcrumb">
           <button type="button" aria-keyshortcuts="Escape" onClick={() => leaveCutaway(run)}>
             Cluster

@@ -84,6 +84,7 @@ function resultOf({ stages, rejectedBy }: StagedRequest, id: RequestStage): 'pas
 function Pipeline({ request, step }: Props): ReactNode {
   return (
     <div className={css.pipeline}>
+      <Heading program="kube-apiserver" title="API server" />
       {STAGES.map(({ id, label, passed, question }, index) => {
         const isAhead = index > ORDER.indexOf(step.stage);
         const result = isAhead ? 'skipped' : resultOf(request, id);
@@ -141,13 +142,14 @@ function Storage({ story: { write, watchers }, request, step: { stage } }: Props
   const isUncertain = request.code >= 500 && !isRead(request) && !request.rejectedBy;
   const withoutWrite = isUncertain ? 'no confirmation' : 'nothing written';
   return (
-    <div className={`${css.column} ${css.storage}`}>
+    <div className={css.storage}>
+      <Link to="right" isCurrent={isStored} />
       <Card tone={stage === 'etcd' ? 'current' : isStored ? 'plain' : 'skipped'}>
-        <Heading title="etcd" isCurrent={stage === 'etcd'} />
+        <Heading program="etcd" title="etcd" isCurrent={stage === 'etcd'} />
         {isStored && <p className={css.passed}>{`✓ revision ${write.revision}`}</p>}
         {isDone && !isStored && <small>{write === 'dropped' ? 'history dropped' : withoutWrite}</small>}
       </Card>
-      <Link to="down" isCurrent={notified.length > 0} />
+      <Link to="right" isCurrent={notified.length > 0} />
       <Card tone={notified.length > 0 ? 'current' : 'skipped'}>
         <Heading title="Watchers" />
         {notified.length > 0 && <small>notified by the API server</small>}

@@ -60,7 +60,7 @@ function Loop({
   return (
     <div className={css.loop}>
       <Card className={css.server}>
-        <Heading title="API server" question="Controllers never call each other." />
+        <Heading program="kube-apiserver" title="API server" question="Controllers never call each other." />
       </Card>
       <Link to="down" label="watch" isCurrent={hasEvents && reached >= 0} />
       <b className={css.name}>{idle ?? (pass && `${pass.controller} on ${hostOf(pass.source)}`)}</b>

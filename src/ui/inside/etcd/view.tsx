@@ -24,7 +24,7 @@ function Drawing({ step }: { readonly step: EtcdStep }): ReactNode {
       <Ring members={members} cuts={cutsOf(world.faults.values())} step={step} />
       <div className={css.side}>
         <Card className={css.log}>
-          <Heading title="Replicated log" question="A cell is a write, with its leader’s term." />
+          <Heading program="etcd" title="Replicated log" question="A cell is a write, with its leader’s term." />
           <Log members={members} index={entry?.index} />
           <small>
             {step.overwrite

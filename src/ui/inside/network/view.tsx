@@ -6,6 +6,7 @@ import { addressOf, partsOfAddress, stopperOf } from '../../../observe/model/tri
 import type { World } from '../../../observe/model/world.ts';
 import { listed } from '../../../observe/selectors/words.ts';
 import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
+import { ComponentIcon } from '../../base/icons.tsx';
 import { useTrace } from '../../session/use-run.ts';
 import { outageOf } from '../parts/outage.ts';
 import { Arrow, Card, Heading, Link, TargetButton, type Tone } from '../parts/shapes.tsx';
@@ -73,6 +74,8 @@ function Connection({ path, hop, step }: Props): ReactNode {
   const toneOf = (stage: JourneyStep['stage']): Tone =>
     stage === step.stage ? 'current' : HOP_STAGES.indexOf(stage) < HOP_STAGES.indexOf(step.stage) ? 'plain' : 'skipped';
   const earlier = path.hops.slice(0, path.hops.indexOf(hop));
+  const forwarder =
+    present.processes.get(trip.from)?.program === 'cloud-load-balancer' ? 'Load balancer' : 'Intermediate server';
   const hasEnded = step.stage === 'arrive';
   const stopper = stopperOf(trip);
   const link = (address: string, isTaken: boolean): ReactNode => (
@@ -96,14 +99,14 @@ function Connection({ path, hop, step }: Props): ReactNode {
         )}
         {lookup && (
           <Side direction="name lookup" tone={toneOf('dns')}>
-            <Heading title="DNS" isCurrent={step.stage === 'dns'} />
+            <Heading program="coredns" title="DNS" isCurrent={step.stage === 'dns'} />
             <small translate="no">
               {lookup.does.replace(/^asked coredns\S+/, 'The client asked CoreDNS').replaceAll('.', '.\u200b')}
             </small>
           </Side>
         )}
         <Card tone={toneOf('connect')} className={css.stop}>
-          <Heading title={earlier.length > 0 ? 'Passed on by' : 'Client'} />
+          <Heading title={earlier.length > 0 ? forwarder : 'Client'} />
           <p translate="no">{peerName(present, trip.from)}</p>
           {path.visit && <small translate="no">{`for ${path.visit.url}`}</small>}
         </Card>
@@ -136,7 +139,7 @@ function Connection({ path, hop, step }: Props): ReactNode {
           {link('name lookup', true)}
           <div className={css.column}>
             <Card tone="failed" className={css.stop}>
-              <Heading title="DNS" />
+              <Heading program="coredns" title="DNS" />
               <p className={css.failure}>{`✗ no address for ${path.reason.name}`}</p>
               {path.reason.outage && <small>No CoreDNS Pod is answering.</small>}
             </Card>
@@ -187,7 +190,10 @@ function Rules({
         tone={outage ? 'failed' : 'plain'}
       >
         <TargetButton className={css.proxy} target={{ kind: 'component', host, program: 'kube-proxy' }}>
-          <b>{`kube-proxy on ${host}${outage ? `: ${outage}` : ''}`}</b>
+          <b>
+            <ComponentIcon program="kube-proxy" />
+            {`kube-proxy on ${host}${outage ? `: ${outage}` : ''}`}
+          </b>
           <small>{`Endpoints in the API: ${listed(published.toSorted(), 3) || 'none'}`}</small>
         </TargetButton>
       </Side>

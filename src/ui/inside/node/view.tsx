@@ -3,6 +3,7 @@ import { renewedAt } from '../../../observe/diagnosis/reach.ts';
 import type { World } from '../../../observe/model/world.ts';
 import { machineOfPod } from '../../../observe/model/node-names.ts';
 import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
+import { ComponentIcon } from '../../base/icons.tsx';
 import { useWorld } from '../../session/use-world.ts';
 import { Choices } from '../parts/choices.tsx';
 import { outageOf } from '../parts/outage.ts';
@@ -45,7 +46,7 @@ function Drawing({ story, step }: Props): ReactNode {
     <div className={css.node}>
       <div className={css.kubelet}>
         <Card>
-          <Heading title="API server" />
+          <Heading program="kube-apiserver" title="API server" />
         </Card>
         <Link to="down" label="Pod specs" />
         <Card className={css.lines}>
@@ -80,6 +81,7 @@ function Program({ host, program }: { readonly host: string; readonly program: s
   const outage = outageOf(useWorld('machines'), host, program);
   return (
     <TargetButton className={css.program} target={{ kind: 'component', host, program }} data-down={outage}>
+      <ComponentIcon program={program} />
       {outage ? `${program}: ${outage}` : program}
     </TargetButton>
   );

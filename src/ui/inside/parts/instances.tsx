@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { ComponentIcon } from '../../base/icons.tsx';
 import { useWorld } from '../../session/use-world.ts';
 import { instancesOf, leaseWaitText } from './outage.ts';
 import css from './shapes.module.css';
@@ -16,7 +17,10 @@ export function Instances({ program, idle }: Props): ReactNode {
   const wait = leaseWaitText(world, program);
   return (
     <div className={css.instances} role="group" aria-label={program} data-aside>
-      <small>{`${program} now`}</small>
+      <small>
+        <ComponentIcon program={program} />
+        {`${program} now`}
+      </small>
       {instancesOf(world, program).map(({ host, role, outage }) => (
         <TargetButton
           key={host}

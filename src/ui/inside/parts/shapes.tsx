@@ -1,6 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import type { Target } from '../../../observe/model/target.ts';
 import { useChoose } from '../../apps/choose.ts';
+import { ComponentIcon } from '../../base/icons.tsx';
 import { targetId } from '../../stores/view-store.ts';
 import css from './shapes.module.css';
 
@@ -17,14 +18,20 @@ export function Card({
 
 interface HeadingProps {
   readonly title: string;
+  /** The component whose icon precedes the title. */
+  readonly program?: string;
   readonly question?: string;
   readonly isCurrent?: boolean;
 }
 
-export function Heading({ title, question, isCurrent }: HeadingProps): ReactNode {
+export function Heading({ title, program, question, isCurrent }: HeadingProps): ReactNode {
   return (
     <h2 className={css.heading} aria-current={isCurrent ? 'step' : undefined}>
-      {title} <small>{question}</small>
+      <span>
+        {program && <ComponentIcon program={program} />}
+        {title}
+      </span>{' '}
+      <small>{question}</small>
     </h2>
   );
 }

@@ -51,7 +51,8 @@ export function StoryFrame<S extends Step>({ story, children }: Props<S>): React
   // On a phone, the stages are stacked beyond the screen.
   const heldStep = inside?.step;
   useEffect(() => {
-    const current = heldStep === undefined ? null : figure.current?.querySelector<HTMLElement>('[aria-current="step"]');
+    const find = (selector: string) => figure.current?.querySelector<HTMLElement>(selector);
+    const current = heldStep === undefined ? null : (find('[aria-current="step"]') ?? find('[data-tone="current"]'));
     const scroller = figure.current?.parentElement;
     scroller?.scrollTo({ top: (current?.offsetTop ?? 0) - scroller.clientHeight / 2 });
   }, [heldStep]);
