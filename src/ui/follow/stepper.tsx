@@ -16,15 +16,26 @@ interface Props {
   /** It steps through a cutaway. Its keys give way to the panels, and to a journey or the tour. */
   readonly isInner?: boolean;
   readonly nextRef?: Ref<HTMLButtonElement>;
+  readonly nextLabel?: string;
 }
 
 /** Back and Next, with the keys that press them wherever the focus doesn't need these keys. */
-export function Stepper({ canGoBack, canGoOn, move, onEscape, isInner = false, nextRef }: Props): ReactNode {
+export function Stepper({
+  canGoBack,
+  canGoOn,
+  move,
+  onEscape,
+  isInner = false,
+  nextRef,
+  nextLabel = 'Next',
+}: Props): ReactNode {
   const hasKeys = !useView(isGuided) || !isInner;
   const step = (by: number): void => void ((by < 0 ? canGoBack : canGoOn) && move(by));
   const press = useEffectEvent((event: KeyboardEvent): boolean => {
-    if (!hasKeys || isIn(event, isInner ? `${OWN_KEYS}, [data-panel]` : OWN_KEYS)) return false;
     const key = keyOf(event) ?? '';
+    // A slide's radio buttons need the arrow keys, but not those of a remote.
+    const isRemote = key.startsWith('Page') && isIn(event, 'main [type="radio"]');
+    if (!hasKeys || (!isRemote && isIn(event, isInner ? `${OWN_KEYS}, [data-panel]` : OWN_KEYS))) return false;
     const by = MOVES[key];
     if (key === 'Escape' && onEscape) onEscape();
     else if (by === undefined || (key.startsWith('Arrow') && isIn(event, '[role="tab"]'))) return false;
@@ -42,7 +53,7 @@ export function Stepper({ canGoBack, canGoOn, move, onEscape, isInner = false, n
       aria-disabled={!(by > 0 ? canGoOn : canGoBack)}
       onClick={() => step(by)}
     >
-      {by > 0 ? 'Next' : 'Back'}
+      {by > 0 ? nextLabel : 'Back'}
     </button>
   ));
 }

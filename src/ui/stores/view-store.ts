@@ -47,6 +47,7 @@ export interface Followed {
 }
 
 export type TourDrawing =
+  | { readonly name: 'question' }
   | { readonly name: 'manifest'; readonly kind: 'Pod' | 'Deployment' | 'Service' }
   | { readonly name: 'owners'; readonly hasService?: true }
   | { readonly name: 'lost-node'; readonly node: string; readonly focus: LostNodeFocus };

@@ -1,20 +1,24 @@
 // The tour's own drawings. Like a cutaway, they show the records of the moment that the page shows.
-import type { ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import type { Pod } from '../../api/types.gen.ts';
 import { HEARTBEAT_INTERVAL, lostNode } from '../../explain/faults/lost-node.ts';
 import { RECENT_SECONDS } from '../../observe/model/fold-traffic.ts';
 import { objectsAt } from '../../observe/model/writes.ts';
 import { recentCounts } from '../../observe/selectors/load.ts';
+import { ComponentIcon } from '../base/icons.tsx';
 import { seconds } from '../inside/node/captions.ts';
 import { statusOf } from '../inside/node/model.ts';
 import frame from '../inside/parts/frame.module.css';
 import { Bar, Card, Heading, Link } from '../inside/parts/shapes.tsx';
 import type { Records } from '../inside/parts/story.ts';
 import { useStory } from '../inside/parts/use-story.ts';
+import { useRun } from '../session/use-run.ts';
 import type { LostNodeFocus, TourDrawing as Drawing } from '../stores/view-store.ts';
 import { shopAddress } from './evidence.ts';
 import { PARTS, REPLICAS } from './manifest.ts';
+import { QuestionSlide } from './question-slide.tsx';
 import css from './tour.module.css';
+import { tours } from './tour.ts';
 
 const DEFINITIONS = {
   Pod: 'One or more containers that run together on a node.',
@@ -30,11 +34,20 @@ const recordsOf = (records: Records): Records => records;
 
 export function TourDrawing({ drawing }: { readonly drawing: Drawing }): ReactNode {
   const facts = useStory(recordsOf);
+  const tour = tours.get(useRun());
+  const scroller = useRef<HTMLDivElement>(null);
+  // On a phone, the cards are stacked beyond the screen.
+  useEffect(() => {
+    const current = scroller.current?.querySelector('[aria-current="true"], [data-tone="current"]');
+    if (current) current.scrollIntoView({ block: 'nearest' });
+    else scroller.current?.scrollTo({ top: 0 });
+  }, [drawing]);
   return (
     <main className={frame.pane}>
-      <div className={frame.cutaway}>
-        <div className={frame.scroller} tabIndex={0}>
+      <div className={frame.cutaway} data-slide>
+        <div ref={scroller} className={frame.scroller} tabIndex={0}>
           <figure className={frame.figure} data-cutaway>
+            {drawing.name === 'question' && tour && <QuestionSlide tour={tour} />}
             {drawing.name === 'manifest' && <Manifest kind={drawing.kind} />}
             {drawing.name === 'owners' && <Owners facts={facts} hasService={drawing.hasService} />}
             {drawing.name === 'lost-node' && <LostNode facts={facts} node={drawing.node} focus={drawing.focus} />}
@@ -115,11 +128,14 @@ function LostNode({ facts, node, focus }: { facts: Records; node: string; focus:
     <div className={css.lost}>
       <Card className={css.dead}>
         <Heading title={`In reality: ${node} is off`} />
-        <p>kubelet: stopped</p>
+        <p>
+          <ComponentIcon program="kubelet" />
+          kubelet: stopped
+        </p>
         <p>{`${podName(pods[0])}: stopped`}</p>
       </Card>
       <Card className={css.api} tone={focus === 'endpoints' || focus === 'replacement' ? 'current' : 'plain'}>
-        <Heading title={`The API says: ${node} is ${isReady ? 'Ready' : 'NotReady'}`} />
+        <Heading program="kube-apiserver" title={`The API says: ${node} is ${isReady ? 'Ready' : 'NotReady'}`} />
         {pods.map(({ isLost, isNew, isEndpoint, ...pod }) => (
           <p key={pod.metadata?.uid} data-lost={isLost && focus !== 'replacement'} data-new={isNew} translate="no">
             <span>{`${isNew ? 'New ' : ''}${podName(pod)} on ${pod.spec?.nodeName ?? 'no node'}`}</span>

@@ -21,6 +21,11 @@ export function spotlight({ world }: Records, ...programs: string[]): Highlight 
   return { actors, arrows: [] };
 }
 
+export const spotlightPods = (pods: readonly PodView[]): Highlight => ({
+  actors: pods.map(({ node, uid }) => ({ host: node, pod: uid })),
+  arrows: [],
+});
+
 export const runningShopPods = ({ world }: Records): PodView[] =>
   podsOf(world).filter(({ owner, shape }) => owner === 'shop' && shape === 'running');
 
@@ -43,6 +48,9 @@ export function clearestPlacement(facts: Records): PodView | undefined {
   };
   return runningShopPods(facts).sort((a, b) => leadOf(b) - leadOf(a))[0];
 }
+
+export const deadWorker = ({ world }: Records): string | undefined =>
+  [...world.machines.values()].find(({ name, state }) => state === 'off' && !world.members.has(name))?.name;
 
 export const lastFaultAt = ({ history }: Records): Micros => history.faults.items.at(-1)?.at ?? Infinity;
 

@@ -10,12 +10,16 @@ import type { Slide } from './stop.ts';
 import { STOPS } from './stops.ts';
 
 it('reaches every slide, builds all six cutaways from their first step, and kubectl agrees with the claims', async () => {
-  const { cluster, model } = await Watched.boot({ cloud: true });
+  const run = await Watched.boot({ cloud: true });
+  const { cluster, model } = run;
   const facts = { ...model, epoch: DEFAULT_EPOCH };
   const says = async (what: string, text: string | RegExp) =>
     expect(await cluster.type(`kubectl get ${what}`)).toMatch(text);
   const claims: Record<string, (slide: Slide) => unknown> = {
     'kubectl sends': () => says('deployment shop', '3/3'),
+    'Add-ons': () => says('pods -n kube-system', /coredns[^]*kindnet[^]*metrics-server/),
+    'Visitors need': ({ text }) => says('service shop', must(/\d+(\.\d+){3}/.exec(text))[0]),
+    'That was': () => run.until(/^cp-\d is off, but the cluster still lists the node as Ready/, 10),
     'Then it scores': ({ text }) => expect(text).toMatch(/It beat worker-\d by \d\d points/),
     'The only sign': () => says('nodes', /^(?![^]*NotReady)/),
     'After the grace': () => says('endpointslices -o yaml', 'ready: false'),
@@ -34,6 +38,7 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
   };
   cluster.input(inputs.file('tour.yaml', MANIFEST));
   const firstSteps = new Map();
+  const answers: Record<string, unknown> = {};
   let checked = 0;
   for (const { title, scenes } of STOPS)
     for (const { command: commandOf, slides } of scenes) {
@@ -44,7 +49,9 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
       for (let waited = 0; waited < 120 && slides(facts).length === 0; waited++) await cluster.runFor(SECOND);
       expect(slides(facts), title).not.toEqual([]);
       for (const slide of slides(facts)) {
-        const { text, inside, drawing, lit } = slide;
+        const { text, inside, drawing, lit, question, answer } = slide;
+        if (question) answers[question.id] = 'open';
+        if (answer && answers[answer.question.id] === 'open') answers[answer.question.id] = answer.fact;
         if (inside && !firstSteps.has(inside.view)) firstSteps.set(inside.view, inside.step);
         expect(inside ?? drawing ?? lit?.actors[0], text).toBeDefined();
         for (const [start, check] of Object.entries(claims))
@@ -59,6 +66,12 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
     scheduler: 0,
     node: 0,
     network: 1,
+  });
+  expect(answers).toEqual({
+    'architecture/pod-creator': ['kube-controller-manager'],
+    'architecture/kubelet-source': ['kube-apiserver'],
+    'architecture/dead-pod-status': ['Running'],
+    'architecture/leader-loss': ['none'],
   });
   expect(checked).toBe(Object.keys(claims).length);
 });

@@ -7,6 +7,7 @@ import { SECOND } from '../../sim/env.ts';
 import { chainOfRequest } from '../follow/request-chain.ts';
 import { apiStory, type ApiStep } from '../inside/apiserver/model.ts';
 import { controllersStory } from '../inside/controllers/model.ts';
+import { tallyAt } from '../inside/etcd/members.ts';
 import { etcdStory } from '../inside/etcd/model.ts';
 import { networkStory } from '../inside/network/model.ts';
 import { nodeStory } from '../inside/node/model.ts';
@@ -17,20 +18,31 @@ import {
   applyStep,
   clearestPlacement,
   cutawaySlides,
+  deadWorker,
   troubledVisits,
   lastFaultAt,
   runningShopPods,
   shopAddress,
   spotlight,
+  spotlightPods,
 } from './evidence.ts';
 import { REPLICAS, TOLERATION_SECONDS } from './manifest.ts';
+import { DEAD_POD_STATUS, KUBELET_SOURCE, LEADER_LOSS, POD_CREATOR, type Prediction } from './questions.ts';
+import { worldAt } from '../stores/journal.ts';
 import type { LostNodeFocus } from '../stores/view-store.ts';
-import type { Scene, Slide, Stop } from './stop.ts';
+import type { Place, Scene, Slide, Stop } from './stop.ts';
 
-const stop = (title: string, ...scenes: (Scene | Scene['slides'])[]): Stop => ({
+const stop = (title: string, places: readonly Place[], ...scenes: (Scene | Scene['slides'])[]): Stop => ({
   title,
+  places,
   scenes: scenes.map((scene) => ('slides' in scene ? scene : { slides: scene })),
 });
+
+/** Puts a prediction's answer on the scene's first slide. */
+const answering =
+  ({ answer }: Prediction, slides: Scene['slides']) =>
+  (facts: Records): Slide[] =>
+    slides(facts).map((slide, index) => (index === 0 ? { ...slide, answer: answer(facts) } : slide));
 
 function parts(facts: Records): Slide[] {
   const addOns = podsOf(facts.world).filter(({ owner }) => ['coredns', 'kindnet', 'metrics-server'].includes(owner));
@@ -44,14 +56,22 @@ function parts(facts: Records): Slide[] {
     {
       text: 'The API server is the only way into the cluster, and the database etcd stores its state. Three machines each run such a pair, so one may fail.',
       lit: spotlight(facts, 'kube-apiserver', 'etcd'),
+      places: ['kube-apiserver', 'etcd'],
     },
     {
       text: 'The controller manager notices what is missing, and the scheduler picks a node for it. Of each, only the leader, with the crown, is active.',
       lit: spotlight(facts, 'kube-scheduler', 'kube-controller-manager'),
+      places: ['kube-controller-manager', 'kube-scheduler'],
     },
     {
       text: 'On each node, the kubelet tells the runtime to start your programs as containers, and kube-proxy sets up the routes to them.',
       lit: spotlight(facts, 'kubelet', 'containerd', 'kube-proxy'),
+      places: ['kubelet', 'kube-proxy'],
+    },
+    {
+      text: 'Add-ons complete the cluster, and run as ordinary Pods. Here, kindnet connects the Pods’ network, CoreDNS resolves names, and metrics-server measures the load.',
+      lit: spotlightPods(addOns),
+      places: ['pods'],
     },
   ];
 }
@@ -77,7 +97,7 @@ const API_CAPTIONS: Partial<Record<ApiStep['stage'], string>> = {
   authorize: 'The server has capacity for the request, and a rule allows this user to create Deployments.',
   admit: 'Plugins may add to the object or reject it, and its fields must be valid. Ours passes unchanged.',
   response:
-    'The API server stores the Deployment in etcd, and tells the components that watch for changes. It starts nothing itself.',
+    'The API server stores the Deployment in etcd, which gives each change a revision number. The API server then notifies the components that watch for changes, but starts nothing itself.',
 };
 
 const apiServer: Scene = {
@@ -89,12 +109,18 @@ const apiServer: Scene = {
 };
 
 const etcd = (facts: Records): Slide[] =>
-  cutawaySlides(facts, applyStep(facts, 'etcd')?.inside, etcdStory, ({ entry, messages, actor }, index) => {
+  cutawaySlides(facts, applyStep(facts, 'etcd')?.inside, etcdStory, (step, index) => {
+    const { entry, messages, actor, at = facts.world.now } = step;
     if (messages)
-      return 'The leader sends the entry to the other two members, its followers. So far it is only in memory, and each member starts writing it to disk.';
+      return 'The leader sends the entry to its two followers, and each member starts writing it to disk. The entry carries the leader’s term, a number that grows with each election.';
     if (index === 0)
-      return `The three members keep the same log of writes. Their elected leader, ${actor}, appends our Deployment as entry ${entry?.index}. The term counts the elections so far.`;
-    return 'Two copies on disk are a majority, the quorum, so the leader never has to wait for the third. It commits the entry, and its commit line moves on.';
+      return `The members keep the same log. Their leader, ${actor}, appends our Deployment as entry ${entry?.index}. That is higher than its revision, because some entries change no data.`;
+    const { count, voters, needed } = tallyAt(worldAt(facts.journal, at), step);
+    const rest =
+      count > needed
+        ? `This time all ${count} were quick, but a slow member wouldn’t have delayed the write.`
+        : 'It doesn’t wait for the last one.';
+    return `The leader commits the entry once it knows that a majority, the quorum of ${needed} out of ${voters}, has it on disk. ${rest}`;
   });
 
 function owners(facts: Records): Slide[] {
@@ -117,6 +143,7 @@ function owners(facts: Records): Slide[] {
       text: `The ReplicaSet controller sees that, and creates ${REPLICAS} Pods. These are only records too: nothing is running yet.`,
       at: Math.max(...createdAt),
       drawing,
+      answer: POD_CREATOR.answer(facts),
     },
   ];
 }
@@ -151,7 +178,7 @@ function scheduler(facts: Records): Slide[] {
 
 const CALL_CAPTIONS: Readonly<Record<string, string>> = {
   RunPodSandbox:
-    'The node’s kubelet sees its new Pod. Through the Container Runtime Interface (CRI), it asks the runtime, containerd, for a sandbox.',
+    'The kubelet watches the API server, which tells it about the Pod. Through the Container Runtime Interface (CRI), it asks the runtime, containerd, for a sandbox.',
   PullImage:
     'The sandbox holds the Pod’s network, with an address from the network plugin (CNI). Now the runtime downloads the image with nginx’s files.',
   StartContainer:
@@ -166,10 +193,21 @@ function kubelet(facts: Records): Slide[] {
   });
 }
 
-const service = (): Slide[] => [
+const service = (facts: Records): Slide[] => [
   {
-    text: 'The Service selects the Ready Pods with its label, which are called its endpoints. The cloud has given it a load balancer with a public address.',
+    text: 'The Service selects the Ready Pods with its label, which are called its endpoints. Its address stays the same when they are replaced.',
     drawing: { name: 'owners', hasService: true },
+    places: ['pods'],
+  },
+  {
+    text: 'Other Pods find the Service by name. The DNS add-on, CoreDNS, watches the API server and resolves “shop” to the Service’s internal address, its ClusterIP.',
+    lit: spotlightPods(podsOf(facts.world).filter(({ owner }) => owner === 'coredns')),
+    places: [],
+  },
+  {
+    text: `Visitors need a public address. The cloud controller saw our Service’s type and asked the cloud provider for a load balancer, which got ${shopAddress(facts)}.`,
+    lit: spotlight(facts, 'cloud-controller-manager'),
+    places: ['cloud-controller-manager'],
   },
 ];
 
@@ -192,13 +230,11 @@ const traffic: Scene = {
       {
         text: 'Here is the same request on the map. No part of the control plane is on its path. The visitors keep coming for the rest of the tour.',
         lit: served,
+        places: ['visitors', 'pods'],
       },
     ];
   },
 };
-
-const deadWorker = ({ world }: Records): string | undefined =>
-  [...world.machines.values()].find(({ name, state }) => state === 'off' && !world.members.has(name))?.name;
 
 const powerCut: Scene = {
   command: (facts) => `fault power-off ${clearestPlacement(facts)?.node}`,
@@ -244,31 +280,44 @@ function result(facts: Records): Slide[] {
   const late = troubled.filter(({ at }) => at > since).length;
   const actors = runningShopPods(facts).map(({ node, uid }) => ({ host: node, pod: uid }));
   const failed = troubled.filter((visit) => outcomeOf(visit) === 'failed').length;
-  const text = `Of ${facts.history.answers.items.length} requests, ${failed} failed and ${troubled.length - failed} were slow, ${late || 'none'} of them after the second power cut. Each component chose its own new leader, and nobody directed the repair. Close the tour to break this cluster yourself.`;
-  return [{ text, lit: { actors } }];
+  const text = `Of ${facts.history.answers.items.length} requests, ${failed} failed and ${troubled.length - failed} were slow, ${late || 'none'} of them after the second power cut. Each component chose its own new leader, and nobody directed the repair.`;
+  return [
+    { text, lit: { actors } },
+    {
+      text: 'That was the tour. Now run a Pod of your own in a lesson, or close the tour to break this cluster yourself.',
+      lit: { actors },
+    },
+  ];
 }
 
+/** Bookmarks store a stop's index, so add slides to the existing stops rather than inserting new ones. */
 export const STOPS: readonly Stop[] = [
-  stop('A cluster is a group of machines called nodes.', parts),
-  stop('A manifest declares the desired state.', manifest),
-  stop('The API server checks every request.', apiServer),
-  stop('etcd stores a write once a majority of its members has it.', etcd),
-  stop('Controllers turn the Deployment into Pods.', owners),
-  stop('A controller compares desired and current state.', controller),
-  stop('The scheduler picks a node for each Pod.', scheduler),
-  stop('The kubelet starts the Pod.', kubelet),
-  stop('The Service brings visitors to the Pods.', service, traffic),
+  stop('A cluster is a group of machines called nodes.', [], parts),
+  stop('A manifest declares the desired state.', ['kubectl'], manifest),
+  stop('The API server checks every request.', ['kube-apiserver'], apiServer),
+  stop('etcd stores a write once a majority of its members has it.', ['etcd'], etcd),
+  stop('Controllers turn the Deployment into Pods.', ['kube-controller-manager'], POD_CREATOR.ask, owners),
+  stop('A controller compares desired and current state.', ['kube-controller-manager'], controller),
+  stop('The scheduler picks a node for each Pod.', ['kube-scheduler'], scheduler),
+  stop('The kubelet starts the Pod.', ['kubelet'], KUBELET_SOURCE.ask, answering(KUBELET_SOURCE, kubelet)),
+  stop('The Service brings visitors to the Pods.', ['visitors', 'kube-proxy', 'pods'], service, traffic),
   stop(
     'A worker dies, and at first the cluster doesn’t know.',
+    ['kubelet', 'pods'],
+    DEAD_POD_STATUS.ask,
     powerCut,
-    once(
-      ({ isReady, silence }) => isReady && silence > 32 * SECOND,
-      'heartbeats',
-      'The only sign is that the kubelet’s heartbeats have stopped. The API still says Running and Ready, so the Service keeps sending requests to the dead Pod.',
+    answering(
+      DEAD_POD_STATUS,
+      once(
+        ({ isReady, silence }) => isReady && silence > 32 * SECOND,
+        'heartbeats',
+        'The only sign is that the kubelet’s heartbeats have stopped. The API still says Running and Ready, so the Service keeps sending requests to the dead Pod.',
+      ),
     ),
   ),
   stop(
     'The controllers repair the damage.',
+    ['kube-controller-manager'],
     once(
       ({ isReady, pods }) => !isReady && pods[0]?.isEndpoint === false,
       'endpoints',
@@ -285,6 +334,6 @@ export const STOPS: readonly Stop[] = [
       'Time is up, so the Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm that it has stopped.',
     ),
   ),
-  stop('The control plane survives the loss of a machine, too.', election),
-  stop('Two machines are down, and the shop still responds.', result),
+  stop('The control plane survives the loss of a machine, too.', ['etcd'], LEADER_LOSS.ask, election),
+  stop('Two machines are down, and the shop still responds.', ['visitors', 'pods'], answering(LEADER_LOSS, result)),
 ];

@@ -2,6 +2,8 @@ import { parseTopology } from '../../cluster/topology.ts';
 import { createStore } from 'zustand';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { InputAction, Session } from '../../sim/session.ts';
+import type { Guess, Question } from '../lessons/question.ts';
+import { recordTourStop } from '../saved-work/bookmark.ts';
 import { shown } from '../session/boot.ts';
 import type { OpenOptions } from '../session/hub.ts';
 import { inputs } from '../session/inputs.ts';
@@ -27,7 +29,10 @@ export interface TourState {
     readonly reachedAt: Micros;
     readonly command: string | undefined;
   })[];
+  /** -1 until the first slide is shown. */
   readonly index: number;
+  /** By question id. */
+  readonly guesses: Readonly<Record<string, Guess>>;
   /** The cluster is starting, or running towards the next stop. */
   readonly isBusy: boolean;
   readonly problem?: string | undefined;
@@ -35,7 +40,7 @@ export interface TourState {
 
 /** Runs the cluster from stop to stop, and keeps it paused in between so that the teacher can talk. Earlier stops are shown from the past. */
 export class Tour {
-  readonly state = createStore<TourState>(() => ({ slides: [], index: 0, isBusy: true }));
+  readonly state = createStore<TourState>(() => ({ slides: [], index: -1, guesses: {}, isBusy: true }));
   readonly #run: Run;
   /** A second try mustn't power off another machine. */
   readonly #commands = new Map<Scene, string | undefined>();
@@ -45,23 +50,41 @@ export class Tour {
     this.#run = run;
   }
 
-  async start(): Promise<void> {
+  /** Runs through the earlier stops without showing them. */
+  async start(stop: number): Promise<void> {
     await this.#input(inputs.file('tour.yaml', MANIFEST));
-    this.state.setState({ isBusy: false });
-    await this.move(0);
+    await this.#reachScenes(SCENES.findIndex((scene) => scene.stop === stop) + 1);
+    const { slides } = this.state.getState();
+    this.#show(slides.findIndex((slide) => slide.stop === slides.at(-1)?.stop));
   }
 
   async move(by: number): Promise<void> {
     const { isBusy, slides, index: current } = this.state.getState();
     const index = Math.min(current + by, slides.length);
-    const scene = SCENES[this.#reached];
-    const { session } = this.#run.state.getState();
-    if (isBusy || session === undefined) return;
+    if (isBusy) return;
     this.state.setState({ problem: undefined });
-    if (index === slides.length && scene)
-      await this.#reach(scene, session).catch((error: unknown) => this.state.setState({ problem: messageOf(error) }));
+    if (index === slides.length) await this.#reachScenes(this.#reached + 1);
+    this.#show(index);
+  }
+
+  async predict({ id }: Question, guess: Guess): Promise<void> {
+    this.state.setState(({ guesses }) => ({ guesses: { ...guesses, [id]: guess } }));
+    await this.move(1);
+  }
+
+  async #reachScenes(count: number): Promise<void> {
+    const { session } = this.#run.state.getState();
+    if (session === undefined) return;
+    try {
+      for (const scene of SCENES.slice(this.#reached, count)) await this.#reach(scene, session);
+    } catch (error) {
+      this.state.setState({ problem: messageOf(error) });
+    }
+  }
+
+  #show(index: number): void {
     const slide = this.state.getState().slides[index];
-    this.state.setState({ isBusy: false, index: slide ? index : current });
+    this.state.setState({ isBusy: false, ...(slide && { index }) });
     if (slide === undefined || !this.#isOpen()) return;
     const { inside, drawing, lit, at, reachedAt } = slide;
     this.#run.view
@@ -71,6 +94,7 @@ export class Tour {
     const isLatest = reachedAt === this.state.getState().slides.at(-1)?.reachedAt;
     this.#run.playhead.lookAt(at ?? (isLatest ? reachedAt : reachedAt - 1));
     this.#run.playhead.setSpeed(1);
+    recordTourStop(slide.stop, slide.stop === STOPS.length - 1);
   }
 
   hasMore(): boolean {
@@ -160,8 +184,8 @@ export class Tour {
 
 export const tours = new WeakMap<Run, Tour>();
 
-/** The tour starts a cluster of its own, because its text describes the default one. */
-export async function openTour(page: Page, { placement, fixed, topology }: OpenOptions): Promise<void> {
+/** The tour starts a cluster of its own, because its text describes the default one. `stop` is the index of the stop to begin at. */
+export async function openTour(page: Page, { placement, fixed, topology }: OpenOptions, stop = 0): Promise<void> {
   const { version } = parseTopology(topology);
   const opening = page.open({ ...optionsOf(1, { version }, page.hasGateway), ...(fixed && { placement, fixed }) });
   const { run } = page.state.getState();
@@ -169,5 +193,5 @@ export async function openTour(page: Page, { placement, fixed, topology }: OpenO
   const tour = new Tour(run);
   tours.set(run, tour);
   run.view.getState().set({ isTouring: true, mode: 'machines' });
-  if (await opening) await tour.start();
+  if (await opening) await tour.start(Math.max(0, Math.min(stop, STOPS.length - 1)));
 }
