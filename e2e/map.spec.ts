@@ -108,7 +108,21 @@ test('a selected workload frames its pods, and the dashboard finds it', async ()
   await page.getByRole('tab', { name: 'etcd log' }).click();
 });
 
-test('the click that opens the inspector moves nothing under the pointer, and fingers have 24 px', async () => {
+/** Holds back the timers that wait for a second click, however slow the machine is. The handle's function fires them. */
+const holdDoubleClickTime = () =>
+  page.evaluateHandle(() => {
+    const original = window.setTimeout.bind(window);
+    const held: (() => void)[] = [];
+    const setTimeout = (act: () => void, delay?: number, ...rest: unknown[]) =>
+      delay === 500 ? -held.push(act) : original(act, delay, ...rest);
+    Object.assign(window, { setTimeout });
+    return () => {
+      Object.assign(window, { setTimeout: original });
+      for (const act of held) act();
+    };
+  });
+
+test('the map makes room for the inspector once a double click is ruled out, and fingers have 24 px', async () => {
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=8');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(8);
   // `last`: the last pod that the inspector does not cover.
@@ -122,6 +136,7 @@ test('the click that opens the inspector moves nothing under the pointer, and fi
       await part.hover();
       const before = await boxOf(part);
       expect(Math.min(before.width, before.height)).toBeGreaterThanOrEqual(24);
+      const timers = await holdDoubleClickTime();
       await part.click();
       await expect(inspector()).toBeVisible();
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
@@ -129,7 +144,8 @@ test('the click that opens the inspector moves nothing under the pointer, and fi
       const after = await boxOf(part);
       expect(after.x + after.width / 2).toBeCloseTo(before.x + before.width / 2, 0);
       expect(after.y + after.height / 2).toBeCloseTo(before.y + before.height / 2, 0);
-      await inspector().hover();
+      await timers.evaluate((fire) => fire());
+      await expect(cluster.target('machine:internet')).toBeInViewport({ ratio: 0.99 });
       await expect(cluster.target('machine:registry')).toBeInViewport({ ratio: 0.99 });
     }
   // A selection that the inspector would cover stays in view, even while the pointer is on the map.

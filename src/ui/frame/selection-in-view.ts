@@ -11,7 +11,11 @@ export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPrevi
   useEffect(() => {
     const picture = stage.current;
     if (picture === null || (selected === undefined && !isPreview)) return undefined;
+    const scroller = picture.querySelector('main > *');
+    const top = scroller?.scrollTop ?? 0;
     const reveal = (): void => {
+      // When a sheet shrinks or closes, what it pushed out of view comes back.
+      scroller?.scrollTo({ top });
       const target = selected && picture.querySelector(`[data-target="${CSS.escape(targetId(selected))}"]`);
       if (isPreview)
         scrollTo(target?.closest('[data-target^="machine:"]') ?? defaultSubject(picture), picture, 'start');
@@ -32,7 +36,10 @@ export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPrevi
     observer.observe(picture);
     for (const type of ['wheel', 'pointerdown', 'keydown'])
       picture.addEventListener(type, stop, { capture: true, passive: true, signal: listening.signal });
-    return stop;
+    return () => {
+      if (!listening.signal.aborted) reveal();
+      stop();
+    };
   }, [stage, selected, isPreview]);
 }
 

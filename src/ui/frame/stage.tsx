@@ -1,6 +1,7 @@
 import { useRef, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
+import { useHidesCluster } from '../stores/guide.ts';
 import { OPENING } from '../examples/examples.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
 import { useDoubleClick } from '../inside/open.ts';
@@ -31,6 +32,12 @@ export function Stage({
   const isPreview = useHasMapPreview();
   useSelectionInView(stage, isPreview);
   useDoubleClick();
+  if (useHidesCluster())
+    return (
+      <main className={css.stage} hidden={isHidden}>
+        <p className={css.hiddenMap}>The map is hidden in this round. Use kubectl to find the missing part.</p>
+      </main>
+    );
   return (
     <div ref={stage} className={css.stage} hidden={isHidden && !isPreview} data-preview={isPreview || undefined}>
       {example !== undefined && example.name !== OPENING.name && (

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { FaultTools } from '../palette/fault-tools.tsx';
-import { useGuide } from '../stores/guide.ts';
+import { useGuide, useHidesCluster } from '../stores/guide.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { BeliefSwitch, ModeSwitch } from './bar/switches.tsx';
 import css from './stage.module.css';
@@ -10,6 +10,7 @@ const Tray = late(async () => (await import('../builder/tray.tsx')).Tray);
 /** The picture's own toolbar: its views, the faults, and the builder's parts. */
 export function Toolbar(): ReactNode {
   const hasTray = useGuide((guide) => guide.tray !== undefined);
+  if (useHidesCluster()) return null;
   return (
     <nav className={css.toolbar} aria-label="toolbar">
       <Boundary part="The toolbar">

@@ -19,7 +19,7 @@ export function termMarker(): (text: string) => ReactNode {
 function Defined({ term, text }: { readonly term: Term; readonly text: string }): ReactNode {
   const [isOpen, setOpen] = useState(false);
   return (
-    <Tooltip.Provider delayDuration={300} disableHoverableContent>
+    <Tooltip.Provider delayDuration={300}>
       <Tooltip.Root open={isOpen} onOpenChange={setOpen}>
         <Tooltip.Trigger
           asChild

@@ -18,9 +18,13 @@ export function FaultActions({
   const run = useRun();
   useTick('machines', 'faults');
   const faults = FAULTS.filter((fault) => fault.common && affects(run, fault, target)).reverse();
-  if (faults.length === 0) return null;
-  const apply = (name: string): void => {
-    applyFault(run, name, target);
+  // A finger that aims at a machine often lands on one of its Pods or components.
+  const host = target.kind === 'pod' || target.kind === 'component' ? target.host : '';
+  const machine: Target = { kind: 'machine', host };
+  const canPowerOff = host !== '' && FAULTS.some((fault) => fault.name === 'power-off' && affects(run, fault, machine));
+  if (faults.length === 0 && !canPowerOff) return null;
+  const apply = (name: string, to = target): void => {
+    applyFault(run, name, to);
     // The map and the status line need the room to show the result.
     if (isInSheet) closeInspector(run);
   };
@@ -31,6 +35,11 @@ export function FaultActions({
           {label}
         </button>
       ))}
+      {canPowerOff && (
+        <button type="button" onClick={() => apply('power-off', machine)}>
+          Power off <span translate="no">{host}</span>
+        </button>
+      )}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
 import { openPanel, useScreen, useSheet } from '../widgets/panes/frame-store.ts';
@@ -68,10 +68,16 @@ export function Inspector({ isEmbedded = false }: { readonly isEmbedded?: boolea
     [world, history, selected, tick],
   );
   const sheet = useSheetSize(isEmbedded);
+  const aside = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // Why? opens the sheet from outside, and its answer would be below the edge.
+    if (sheet === 'expanded' && !aside.current?.matches(':focus-within'))
+      aside.current?.querySelector('[role="tablist"]')?.scrollIntoView({ block: 'start' });
+  }, [sheet, selected]);
   if (subject === undefined) return null;
   const isShort = sheet === 'short';
   return (
-    <aside className={css.inspector} aria-label="inspector" data-sheet={sheet}>
+    <aside ref={aside} className={css.inspector} aria-label="inspector" data-sheet={sheet}>
       <header className={css.head}>
         <Glyph subject={subject} />
         <div>

@@ -19,7 +19,7 @@ export function TimeScale({ marks, children }: { readonly marks: readonly Mark[]
   const filled = marks.find(({ kind }) => kind !== 'guess');
   return (
     <div className={css.scale} data-filled={filled !== undefined || undefined}>
-      <div className={css.line} aria-hidden="true">
+      <div className={css.line} aria-hidden="true" data-keeps-colours>
         {filled !== undefined && <i style={{ width: percent(filled.seconds) }} />}
         {TICKS.map((seconds) => (
           <small key={seconds} style={{ left: percent(seconds) }}>

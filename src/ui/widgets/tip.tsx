@@ -12,7 +12,7 @@ interface Props {
 /** Explains a control under the pointer, and on the keyboard's focus. */
 export function Tip({ text, shortcut, children }: Props): ReactNode {
   return (
-    <Tooltip.Provider disableHoverableContent>
+    <Tooltip.Provider>
       <Tooltip.Root>
         {/* A menu or dialog gives the focus back after a click too. */}
         <Tooltip.Trigger asChild onFocus={(event) => event.target.matches(':focus-visible') || event.preventDefault()}>

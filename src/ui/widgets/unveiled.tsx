@@ -6,7 +6,7 @@ import css from './details.module.css';
 export function Unveiled({ children }: { readonly children: ReactNode }): ReactNode {
   const veil = useVeil();
   if (veil === 'prediction') return <p className={css.empty}>The explanation appears after your prediction.</p>;
-  if (veil !== 'exercise') return children;
+  if (veil !== 'exercise' && veil !== 'symptoms') return children;
   return (
     <p className={css.empty}>
       The explanation is hidden in this exercise.{' '}

@@ -1,7 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { create } from 'zustand';
 import { useView } from '../../session/use-run.ts';
-import { useGuide } from '../../stores/guide.ts';
+import { useGuide, useHidesCluster } from '../../stores/guide.ts';
 import { recall, remember } from '../../base/remembered.ts';
 import {
   frameOf,
@@ -46,6 +46,8 @@ export function resizePanel(panel: Panel, size: number): void {
 /** On a phone, it also shows the tab of an opened panel. */
 export function openPanel(panel: Panel, open: boolean): void {
   const choice = useChoice.getState();
+  // A student who zooms in during a lesson stays in it.
+  if (panel === 'lesson' && open) useScreen.setState({ tab: 'lesson' });
   if (!isPhoneNow()) return choose(withOpen(choice, useScreen.getState().isWork, panel, open));
   if (panel === 'timeline') choose(withOpen({ ...choice, alone: undefined }, true, panel, open));
   if (panel === 'inspector') useSheet.setState({ isExpanded: open });
@@ -112,7 +114,7 @@ function watchRoom(changed: () => void): () => void {
 
 /** A lesson selects things to mark them. The inspector opens only when the learner wants it. */
 export function useHasInspector(): boolean {
-  const isWanted = useGuide((guide) => !guide.isOpen || guide.inspects);
+  const isWanted = useGuide((guide) => !guide.hidesCluster && (!guide.isOpen || guide.inspects));
   return useView((view) => view.selected !== undefined) && isWanted;
 }
 
@@ -145,9 +147,10 @@ function useScene(): Scene {
   const needsHeight = useView((view) => view.left.kind === 'editor' || view.right === 'dashboard');
   const hasTray = useGuide((guide) => guide.tray !== undefined);
   const hasTallPicture = useView((view) => view.inside !== undefined) || hasTray;
+  const hidesCluster = useHidesCluster();
   const charts = useView((view) => view.charts);
   return useMemo(
-    () => ({ isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts }),
-    [isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, charts],
+    () => ({ isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, hidesCluster, charts }),
+    [isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, hidesCluster, charts],
   );
 }

@@ -1,5 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { frameOf, hasLanes, parseChoice, phoneFrameOf, withOpen, withSize, type Scene } from './frame.ts';
+import {
+  frameOf,
+  hasLanes,
+  hasMapPreview,
+  parseChoice,
+  phoneFrameOf,
+  withOpen,
+  withSize,
+  type Scene,
+} from './frame.ts';
 
 const NO_CHOICE = parseChoice(undefined);
 const PROJECTOR = { width: 80, height: 45 };
@@ -60,11 +69,24 @@ describe('frameOf', () => {
 });
 
 test('a phone shows the panels of one tab', () => {
-  const scene = { ...LESSON, hasInspector: true };
+  const scene = { ...EXPLORE, hasInspector: true };
   const tabs = (['cluster', 'lesson', 'terminal'] as const).map((tab) =>
     opened(phoneFrameOf(PROJECTOR, NO_CHOICE, scene, tab)),
   );
   expect(tabs).toEqual([['inspector'], ['lesson'], ['dock']]);
+});
+
+test('a lesson on a phone keeps the map in view, unless the keyboard or the editor needs the room', () => {
+  const phone = { width: 24, height: 41 };
+  expect(hasMapPreview(phone, LESSON, 'terminal')).toBe(true);
+  expect(hasMapPreview({ width: 40, height: 22 }, LESSON, 'lesson')).toBe(true);
+  expect(hasMapPreview({ ...phone, height: 22 }, LESSON, 'terminal')).toBe(false);
+  expect(hasMapPreview(phone, { ...LESSON, needsHeight: true }, 'terminal')).toBe(false);
+  expect(hasMapPreview(phone, { ...LESSON, hidesCluster: true }, 'lesson')).toBe(false);
+  expect(opened(phoneFrameOf(phone, NO_CHOICE, { ...LESSON, hasInspector: true }, 'lesson'))).toEqual([
+    'lesson',
+    'inspector',
+  ]);
 });
 
 test('parseChoice reads valid choices and ignores the rest', () => {

@@ -40,6 +40,8 @@ export interface Scene {
   readonly needsHeight: boolean;
   /** In Work, a cutaway or the builder takes height from the terminal, but not from an open file. */
   readonly hasTallPicture?: boolean;
+  /** There is no picture, so the terminal gets its room. */
+  readonly hidesCluster?: boolean;
   /** The choice of the open charts. */
   readonly charts?: string | undefined;
 }
@@ -106,7 +108,9 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
     dock:
       charts > 0
         ? panel('dock', Math.min(dockHeight, height * 0.53 - size), 6, height * 0.66 - size)
-        : panel('dock', dockHeight, 6, height * 0.6),
+        : scene.hidesCluster
+          ? panel('dock', height, 6, height - 12)
+          : panel('dock', dockHeight, 6, height * 0.6),
     records: side === 'records' ? panel(side, dockWidth / 2, MIN_PANE, dockWidth - MIN_PANE) : ABSENT,
     editor: side === 'editor' ? panel(side, dockWidth * 0.45, MIN_PANE, dockWidth - MIN_PANE) : ABSENT,
   };
@@ -117,7 +121,7 @@ const TWO_COLUMNS = 38;
 
 /** A lesson keeps part of the map next to its text and its terminal, unless the on-screen keyboard or the content needs the room. */
 export function hasMapPreview({ width, height }: Size, scene: Scene, tab: PhoneTab): boolean {
-  if (!scene.hasLesson || scene.hasTallPicture || tab === 'cluster') return false;
+  if (!scene.hasLesson || scene.hasTallPicture || scene.hidesCluster || tab === 'cluster') return false;
   if (tab === 'terminal' && scene.needsHeight) return false;
   return height >= (width >= TWO_COLUMNS ? 16 : 34);
 }

@@ -1,0 +1,98 @@
+// What stays in view on a phone, at 200% and 400% zoom, and in forced colours.
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { boxOf } from './cluster-page.ts';
+import { LessonPage } from './lesson-page.ts';
+import { passTime, pauseRun } from './session.ts';
+
+const PHONE = { width: 390, height: 664 };
+const ZOOMED = { width: 640, height: 360 };
+
+test.use({ viewport: PHONE, hasTouch: true });
+
+const target = (page: Page, id: string) => page.locator(`[data-target="${id}"]`);
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+async function expectInView(...elements: Locator[]): Promise<void> {
+  for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.9 });
+}
+
+async function expectAtBothSizes(page: Page, ...elements: Locator[]): Promise<void> {
+  await expectInView(...elements);
+  await page.setViewportSize(page.viewportSize()?.width === PHONE.width ? ZOOMED : PHONE);
+  await expectInView(...elements);
+}
+
+test('the inspector leaves the selection and the result of a fault in view', async ({ page }) => {
+  const [worker, visitors] = [target(page, 'machine:worker-2'), target(page, 'machine:internet')];
+  const inspector = page.getByRole('complementary', { name: 'inspector' });
+  const skip = button(page, 'Skip the wait');
+  await page.goto('./#example=opening&placement=in-thread');
+  await expect(page.locator('html')).toHaveAttribute('data-invites');
+  await pauseRun(page);
+  await worker.tap({ position: { x: 40, y: 10 } });
+  await expectAtBothSizes(page, button(page, 'Power off'), worker, visitors);
+  await button(page, 'Details').tap();
+  await expectAtBothSizes(page, button(page, 'Drain'), worker);
+  await button(page, 'Power off').tap();
+  await passTime(page, 5);
+  await expect(inspector).toHaveCount(0);
+  await expectAtBothSizes(page, skip, worker, visitors);
+  expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThan(190);
+  await button(page, 'Why?').tap();
+  await expectAtBothSizes(page, button(page, 'Why this state?'), skip, worker);
+  await button(page, 'Close the inspector').tap();
+  await target(page, 'machine:worker-1').locator('[data-key*="/default/"]').first().tap();
+  await expectInView(button(page, 'Power off worker-1'));
+
+  await test.step('at 400%, the page scrolls down to its tabs', async () => {
+    await page.setViewportSize({ width: 320, height: 256 });
+    await page.mouse.move(160, 20);
+    await page.mouse.wheel(0, 1_000);
+    await expectInView(page.getByRole('tab', { name: 'Lesson' }));
+    await button(page, 'Close the inspector').tap();
+  });
+
+  await test.step('a zoomed map pans to the focus', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await expect(page.locator('.react-flow')).toBeVisible();
+    for (let step = 0; step < 3; step++) await page.keyboard.press('+');
+    await expect(visitors).not.toBeInViewport();
+    await visitors.press('Enter');
+    await expectInView(inspector, visitors);
+  });
+
+  await test.step('forced colours mark the chosen tab', async () => {
+    await page.emulateMedia({ forcedColors: 'active' });
+    await expect(page.getByRole('tab', { name: 'Machines' })).toHaveCSS('outline-style', 'solid');
+    await expect(page.getByRole('tab', { name: 'Apps' })).toHaveCSS('outline-style', 'none');
+  });
+});
+
+test('the first lesson shows everything that it points at', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  const next = async (): Promise<void> => {
+    await lesson.waitFor('reveal');
+    await page.getByRole('tab', { name: 'Lesson' }).tap();
+    await lesson.press('Next');
+  };
+  await lesson.open('tour');
+  await expectInView(target(page, 'machine:worker-1'), button(page, 'Next'));
+  const { violations } = await new AxeBuilder({ page })
+    .withTags(['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'])
+    .analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+  await next();
+  await expectAtBothSizes(page, target(page, 'component:cp-1/kube-apiserver'), lesson.panel);
+  await lesson.press('kubectl get nodes');
+  await next();
+  await lesson.press('Show the etcd log');
+  await expectAtBothSizes(page, page.getByRole('region', { name: 'etcd log' }), target(page, 'component:cp-1/etcd'));
+  await next();
+  await next();
+  await lesson.press('Continue without a guess');
+  await lesson.press(/^kubectl create deployment/);
+  await expect(lesson.terminal).toContainText('created');
+  await expectAtBothSizes(page, target(page, 'machine:worker-1'), target(page, 'machine:worker-2'));
+  expect(lesson.problems).toEqual([]);
+});
