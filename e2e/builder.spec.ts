@@ -1,5 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { ROUND_PARTS } from '../src/course/round-parts.ts';
+import { missingParts } from '../src/course/rounds.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
 import { choose, dropFault, openPaused, run, smallTargets } from './cluster-page.ts';
 import { openInFirefox } from './firefox.ts';
@@ -40,13 +42,18 @@ test.describe.serial('a cluster built by hand', () => {
     await installed('etcd');
 
     await lesson.type('ssh worker-2');
+    await passTimeUntil(lesson.story.getByText('etcd is running on cp-1').first());
+    await expect(lesson.story).not.toContainText('API server');
     await lesson.press('Hint');
+    await expect(lesson.story).toContainText('there is no API server');
     await expect(lesson.panel.getByRole('note')).toContainText('Add the API server');
     await drag('kube-apiserver', 'cp-1');
     await expect(page.getByRole('tab', { name: 'Terminal 2' })).toHaveAttribute('aria-selected', 'true');
     await nextGoal('The Deployment is stored');
     await lesson.press('kubectl apply -f shop.yaml');
     await nextGoal('It has three Pods');
+    await expect(lesson.story).toContainText('It has no Pods.');
+    await expect(lesson.story).not.toContainText('controller');
 
     await drag('kubelet', 'worker-1');
     await expect(lesson.terminal).toContainText('[preflight]');
@@ -125,6 +132,57 @@ test.describe.serial('a cluster built by hand', () => {
   });
 });
 
+test('the tray marks a part that failed and one that is crashing', async ({ page }) => {
+  const { lesson, part, drag, installed } = builderOn(page);
+  await page.goto('./#build=&placement=in-thread');
+  await lesson.ready();
+  await drag('kube-apiserver', 'cp-1');
+  await installed('kube-apiserver');
+  await drag('pod-network', 'cp-1');
+  await passTimeUntil(page.getByRole('alert').getByText('Adding Pod network failed'), 2);
+  await expect(part('pod-network')).toHaveAccessibleName('Pod network, failed');
+  await expect(part('kube-apiserver')).toHaveAccessibleName('API server, installed but not working');
+});
+
+test('three rounds hide everything but the terminal until the student names the part @sweep', async ({ page }) => {
+  const { lesson, target, button } = builderOn(page);
+  const form = lesson.panel.getByRole('form');
+  const answer = async (name = ''): Promise<void> => {
+    await form.getByRole('radio', { name, exact: true }).press('Space');
+    await page.keyboard.press('Enter');
+  };
+  await page.goto('./#build=&placement=in-thread');
+  await lesson.ready();
+  await page.evaluate(() => window.kubarium?.session()?.setSpeed(Infinity));
+  await lesson.press('Show me');
+  await expect(page.locator('[data-stage="reveal"]')).toBeVisible({ timeout: 300_000 });
+  // The first round has to undo this experiment.
+  await lesson.type('kubectl -n kube-system scale deployment coredns --replicas=0');
+  for (const [index, missing] of missingParts({ rounds: 3 }, 1).entries()) {
+    await button('Next').press('Enter');
+    await button('Start the round').press('Enter');
+    await expect(form).toBeVisible();
+    await expect(lesson.panel.getByRole('group', { name: 'step' })).toBeFocused();
+    if (index === 0) await page.reload();
+    await expect(form).toBeVisible();
+    await expect(page.locator('[data-target], [data-part], [data-follow]')).toHaveCount(0);
+    await expect(page.getByRole('button', { name: /^Undo.*(round|kubectl)/ })).toHaveCount(0);
+    await expect(lesson.story).not.toContainText(/scheduler|controller|DNS|proxy|kubelet/);
+    await expect(lesson.terminal).not.toContainText('.round.yaml');
+    await lesson.type('clear; kubectl get service shop; kubectl get pods -o wide');
+    await expect(lesson.terminal).toContainText('10.96.0.80');
+    await answer(ROUND_PARTS.find((part) => part !== missing)?.label);
+    await expect(lesson.panel.getByRole('note')).toContainText('Not that one');
+    await answer(missing.label);
+    await expect(target('machine:cp-1')).toBeVisible();
+    await lesson.skipToResult();
+    await expect(lesson.panel.getByRole('group', { name: 'result' })).toHaveAttribute('data-right', 'false');
+  }
+  await lesson.press('Next');
+  await lesson.waitFor('end');
+  expect(lesson.problems).toEqual([]);
+});
+
 test('the map follows kubeadm on bare machines, and the inspector removes a component and puts it back @sweep', async ({
   page,
 }) => {
@@ -134,6 +192,14 @@ test('the map follows kubeadm on bare machines, and the inspector removes a comp
   await expect(scheduler('not installed')).toBeVisible();
   await run(cluster, 'ssh cp-1 sudo kubeadm init');
   await expect(target('machine:cp-1')).not.toContainText('Not in the cluster');
+  await target('component:cp-1/kube-scheduler').click();
+  await button('Remove from the cluster').click();
+  await passTimeUntil(scheduler('not installed'), 2);
+  await expect(page.getByRole('region', { name: 'active faults' })).toContainText('Put back kube-scheduler');
+  await target('machine:worker-1').press('Enter');
+  await expect(button('Put back kube-scheduler')).toHaveCount(0);
+  await button('Put back: kube-scheduler').click();
+  await passTimeUntil(scheduler('leader'), 2);
   await target('component:cp-1/kube-scheduler').click();
   await button('Remove from the cluster').click();
   await passTimeUntil(scheduler('not installed'), 2);

@@ -38,7 +38,7 @@ export class Builder {
   }
 
   get goals(): ShownGoal[] {
-    return goalsOf(this.run.judge);
+    return goalsOf(this.run.judge, 0);
   }
 
   get nextGoal(): ShownGoal | undefined {

@@ -11,6 +11,8 @@ import { MINUTE } from '../sim/env.ts';
 import { createRandom } from '../sim/random.ts';
 import { faults } from '../verification/fuzz/faults.ts';
 import { Builder, DEPLOY, LESSON, LESSON_TEXT, VISIT } from './hand-built.testing.ts';
+import { isWorking } from './health.ts';
+import { PARTS } from './parts.ts';
 import { removeCommands } from './removal.ts';
 
 const assignment = { title: 'Week 1', items: [{ name: 'build-a-cluster', version: startingVersion(LESSON) }] };
@@ -22,9 +24,12 @@ const untilSymptom = (text: string): Promise<void> =>
   builder.until(() => builder.nextGoal?.note.includes(text) === true);
 const goalsMet = (): number => builder.goals.filter(({ mark }) => mark === 'met').length;
 
-async function grade(): Promise<string> {
+/** The lesson's text in release 0.9.0, which had no rounds. */
+const RELEASED_HASH = '0a1718e2bb151a05';
+
+async function grade(hash = lessonHash(LESSON_TEXT)): Promise<string> {
   const recording = { ...builder.recording(), build: BUILD };
-  const work = { lessonHash: lessonHash(LESSON_TEXT), recording, guesses: [], hints: {}, shown: [] };
+  const work = { lessonHash: hash, recording, guesses: [], hints: {}, shown: [] };
   return gradeText(await gradeWork({ assignment, index: 0, student: 'student', text: LESSON_TEXT, work }));
 }
 
@@ -35,12 +40,14 @@ it('shows that the API server crashes without etcd, and grades the first goals @
   await builder.add('kube-apiserver');
   await builder.until('ended kube-apiserver');
   expect(builder.commandsFor('kube-apiserver')).toEqual([]);
+  await builder.until('running kube-apiserver');
+  expect(isWorking(builder.world, 'kube-apiserver')).toBe(false);
   expect(builder.nextGoal?.hint).toContain('**etcd**');
   expect(await builder.attempt(builder.commandsFor('pod-network'))).toBe(false);
   await builder.add('etcd');
   await untilSymptom(DEPLOY);
   await builder.type(DEPLOY);
-  expect(await grade()).toBe('not solved (2 of 10 goals)');
+  expect(await grade()).toBe('not solved (2 of 13 goals)');
 });
 
 it.each([
@@ -63,10 +70,19 @@ it('fails with two etcd members, recovers, and is solved with three @sweep', asy
   await builder.type(VISIT);
   await builder.add('kubelet', 'control-plane');
   await builder.untilGoals(9);
+  expect(PARTS.filter(({ name }) => !isWorking(builder.world, name))).toEqual([]);
   await builder.type('fault power-off cp-1');
+  const poweredOffAt = cluster.now;
+  await builder.until(() => {
+    expect(builder.nextGoal).toMatchObject({
+      note: expect.stringContaining('heal cp-1'),
+      hint: expect.stringContaining('majority'),
+    });
+    return cluster.now > poweredOffAt + MINUTE;
+  });
   await untilSymptom("One of etcd's two members");
   expect(builder.goals[0]?.mark).toBe('missed');
-  expect(progressOf(judge)).toEqual({ done: 9, total: 10, unit: 'goal' });
+  expect(progressOf(judge)).toEqual({ done: 9, total: 13, unit: 'goal' });
   await builder.type('fault power-on cp-1');
   await builder.untilGoals(9);
   await builder.add('control-plane');
@@ -75,7 +91,8 @@ it('fails with two etcd members, recovers, and is solved with three @sweep', asy
   expect(builder.goals.at(-1)?.mark).not.toBe('met');
   await builder.type('kubectl rollout restart deployment shop');
   await builder.untilGoals(10);
-  expect(await grade()).toBe('solved alone');
+  expect(await grade()).toBe('not solved (10 of 13 goals)');
+  expect(await grade(RELEASED_HASH)).toBe('solved alone');
 });
 
 it.each(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2'])(

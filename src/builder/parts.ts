@@ -6,6 +6,7 @@ import type { World } from '../observe/model/world.ts';
 import { nodeKeyOf } from '../observe/model/node-names.ts';
 import { partState, type PartName } from '../observe/selectors/installed-parts.ts';
 import { objectOf, PREFIX } from '../observe/store/stored.ts';
+import { createRandom, shuffled } from '../sim/random.ts';
 import { restoreCommands } from './removal.ts';
 
 export interface Part {
@@ -66,6 +67,13 @@ export const PARTS: readonly Part[] = [
     ],
   },
 ];
+
+/** The tray's order for a seed. The Pod network comes before the API server that installs it, so left to right never works. */
+export function trayOrder(seed: number): Part[] {
+  const parts = shuffled(PARTS, createRandom(seed, 'tray'));
+  const names = parts.map(({ name }) => name);
+  return names.indexOf('pod-network') < names.indexOf('kube-apiserver') ? parts : parts.reverse();
+}
 
 /** The machines that can still take this part, or `CLUSTER` for an add-on that isn't installed. */
 export function openTargets(world: World, topology: Topology, { name, place }: Part): string[] {

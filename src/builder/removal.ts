@@ -22,6 +22,9 @@ export const REMOVAL_NOTES: { readonly [part in PartName]?: string } = {
   'pod-network': 'Its routes stay until a reboot, and a node stays Ready while it has a file in /etc/cni/net.d.',
 };
 
+export const nameOf = (part: PartName): string =>
+  part === 'dns' ? 'CoreDNS' : part === 'pod-network' ? 'the Pod network' : part;
+
 const REPLICAS_ANNOTATION = 'previous-replicas';
 
 /** Removes a part from one machine, or by default from all that are on. Empty if there is nothing to remove. */

@@ -21,13 +21,14 @@ export interface ShownGoal {
   readonly hint?: string;
 }
 
-/** The goals of the open step. A line without words appears only when the step is stuck there. */
-export function goalsOf(judge: Judge): ShownGoal[] {
+/** The goals of the open step, or of an earlier ladder. A line without words appears only when the step is stuck there. */
+export function goalsOf(judge: Judge, index = judge.results.length - 1): ShownGoal[] {
   const { goalStatuses, results, lesson, facts } = judge;
-  const result = results.at(-1);
+  const result = results[index];
   if (result === undefined) return [];
-  const goal = lesson.steps[results.length - 1]?.goal;
+  const goal = lesson.steps[index]?.goal;
   if (goal?.isLadder) return ladderOf(judge, goal, result);
+  if (index < results.length - 1) return [];
   const isListed = ({ caption }: GoalStatus): boolean => caption.words !== '';
   const open = goalStatuses.filter(({ state, caption }) => state !== 'met' && !isSurvival(caption.of));
   const next = open.find(({ state }) => state !== 'later');

@@ -5,6 +5,8 @@ import type { JsonObject } from '../sim/env.ts';
 import { FIRST_FORMAT, LESSON_FORMAT, type Header, type Mistake } from './lesson.ts';
 
 export const MAX_WORKERS = 12;
+/** One for each part that can go missing. */
+const MAX_ROUNDS = 6;
 const MAX_FIELD = 400;
 const MAX_SEED = 1_000_000_000;
 const KEYS = [
@@ -19,6 +21,7 @@ const KEYS = [
   'machines',
   'view',
   'tray',
+  'rounds',
   'lang',
   'replaces',
 ];
@@ -94,7 +97,10 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
     machines: field('machines', {}, machinesOf),
     view: field('view', 'machines', oneOf(['machines', 'apps'])),
     tray: field('tray', 'false', oneOf(['true', 'false'])) === 'true',
+    rounds: field('rounds', 0, wholeNumber(0, MAX_ROUNDS)),
   };
+  if (header.rounds > 0 && !header.tray)
+    mistakes.push({ line: fields.get('rounds')?.line ?? 1, message: 'rounds need "tray: true"' });
   if (header.tray && header.machines['bare'] !== true)
     mistakes.push({ line: fields.get('tray')?.line ?? 1, message: 'the tray needs "machines: bare=true"' });
   if (end >= 0 && header.title === '') mistakes.push({ line: start + 1, message: 'the title is missing' });

@@ -9,6 +9,7 @@ import { DrillGoal, failuresOf, type DrillVerdict } from './drill-goal.ts';
 import { startingVersion } from './kubernetes-version.ts';
 import { sayOf } from './findings.ts';
 import type { Caption, Expression, Lesson, Prediction, Step } from './lesson.ts';
+import { roundValues } from './rounds.ts';
 import { StepWatch, type StepContext, type GoalStatus, type StepResult } from './step-watch.ts';
 import { findTarget, type LessonTarget } from './target.ts';
 import { needsProof } from './verdict.ts';
@@ -64,6 +65,7 @@ export class Judge implements StepContext {
       const count = values.length;
       this.values.set(name, values[(((seed - lesson.seed) % count) + count) % count] ?? '');
     }
+    for (const [name, value] of roundValues(lesson, seed)) this.values.set(name, value);
     if (start !== undefined) this.#scheduleStart(start);
   }
 

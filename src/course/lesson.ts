@@ -36,6 +36,8 @@ export interface Header {
   readonly view: 'machines' | 'apps';
   /** The page shows the builder's tray of parts. */
   readonly tray: boolean;
+  /** How many of the builder's rounds follow the written steps. */
+  readonly rounds: number;
 }
 
 export interface Lesson extends Header {
@@ -54,6 +56,8 @@ export interface Lesson extends Header {
 /** One page of a lesson. The learner reads `intro`, predicts, reads `task`, acts, and reads `reveal`. */
 export interface Step {
   readonly line: number;
+  /** Set if the step is one of the builder's rounds, which count from 1. */
+  readonly round?: number;
   /** Empty if the step has no heading. */
   readonly title: string;
   /** The judge computes these values when the step before it ends. */

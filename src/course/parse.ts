@@ -12,6 +12,7 @@ import { LESSON_FORMAT, type Lesson, type Mistake, type Script, type Step } from
 import { readScript } from './parse-script.ts';
 import { readStep } from './parse-step.ts';
 import { MAX_DURATION, Reader } from './reader.ts';
+import { roundSteps } from './rounds.ts';
 import { needsProof } from './verdict.ts';
 
 /** Characters of a file, and of its steps alone. */
@@ -57,6 +58,9 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   reader.filled({ line: places.get('learned') ?? 1, text: header.learned });
   if (steps.length === 0) reader.fail(length || 1, 'the lesson has no text');
   if (reader.time > MAX_TIME) reader.fail(1, `the total wait time must not exceed ${MAX_TIME / MINUTE} minutes`);
+  if (header.rounds > 0 && !files.some(({ path }) => path === 'shop.yaml'))
+    reader.fail(places.get('rounds') ?? 1, `rounds need the builder's "file shop.yaml"`);
+  steps.push(...roundSteps(header.rounds));
   checkSuspects(reader, setup, steps);
   checkSurvivals(reader, steps);
   return { ...header, ...(recording && { seed: recording.seed }), recording, vary, files, drill, setup, steps };

@@ -4,6 +4,7 @@ import { isVersionOf } from './homework/hand-in.ts';
 import { lessonTextFor } from './kubernetes-version.ts';
 import { outlineOf } from './outline.testing.ts';
 import { parseLesson } from './parse.ts';
+import { lessonForWork } from './rounds.ts';
 
 const read = (path: string): string => readFileSync(`${import.meta.dirname}/${path}`, 'utf8');
 const released: Record<string, { hash: string; outline: string }> = JSON.parse(read('fixtures/released-lessons.json'));
@@ -12,7 +13,8 @@ it.each(Object.entries(released))('work on the released %s still counts', (name,
   const text = lessonTextFor(read(`../lessons/${name}`), '1.35');
   expect(isVersionOf(text, hash), `add "replaces: ${hash}" to the front matter`).toBe(true);
   expect(isVersionOf(text, outline)).toBe(false);
-  expect(outlineOf(parseLesson(text).lesson ?? expect.fail()), 'only its prose may change').toBe(outline);
+  const lesson = lessonForWork(parseLesson(text).lesson ?? expect.fail(), hash);
+  expect(outlineOf(lesson), 'only its prose may change').toBe(outline);
 });
 
 it('accepts work on the wording of 0.7.0', () => {

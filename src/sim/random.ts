@@ -58,3 +58,8 @@ export function createRandom(seed: number, name: string): Random {
 function rotate(value: number, by: number): number {
   return (value << by) | (value >>> (32 - by));
 }
+
+export function shuffled<T>(items: readonly T[], random: Random): T[] {
+  const remaining = [...items];
+  return items.flatMap(() => remaining.splice(random.below(remaining.length), 1));
+}

@@ -8,6 +8,7 @@ import { goalsOf } from '../goals.ts';
 import type { Expression, Goal, Lesson, Mistake, Otherwise, Part, Script, Step } from '../lesson.ts';
 import { parseLesson } from '../parse.ts';
 import type { CheckOptions, Report } from '../report.ts';
+import { HEAL_ALL, preparationOf } from '../rounds.ts';
 import { runScript, ScriptError } from '../script.ts';
 import { allowanceOf } from '../step-watch.ts';
 import { neededClaim } from '../verdict.ts';
@@ -144,6 +145,8 @@ class Check {
     this.#checkParts([...step.intro, ...step.task], 0);
     if (goal === undefined) return;
     if (solution.length > 0) await this.#read(goal, index);
+    if (step.round !== undefined)
+      await runScript([HEAL_ALL, ...preparationOf(this.#lesson, this.#seed, step)], run.judge, run);
     for (const { mark, words, note } of goalsOf(run.judge)) this.#listener?.(`goal (${mark}): ${words} ${note}`);
     const mark = run.mark();
     await this.#solve(run, solution, goal, index);

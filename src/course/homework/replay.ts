@@ -16,6 +16,7 @@ import { Judge } from '../judge.ts';
 import { lessonTextFor } from '../kubernetes-version.ts';
 import { parseLesson } from '../parse.ts';
 import { progressOf } from '../progress.ts';
+import { lessonForWork } from '../rounds.ts';
 import { isRightGuess } from '../verdict.ts';
 import { assignedVersion, hashOf, seedOf } from './assignment.ts';
 import { HomeworkError, plainLine } from './fields.ts';
@@ -39,7 +40,7 @@ export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<
   const placement = createInThread(programs);
   let failure: string | undefined;
   const guard = createGuard((said) => (failure = said));
-  const judge = new Judge(lesson, seed, undefined, guard);
+  const judge = new Judge(lessonForWork(lesson, work.lessonHash), seed, undefined, guard);
   try {
     checkStart(lesson, seed, work.recording);
     const see = (event: TraceEvent): void => guard("The lesson's judge", () => judge.see(event));

@@ -38,6 +38,7 @@ function ofDns(moment: Moment): Headline | undefined {
     rank: Rank.traffic,
     bad: true,
     says: 'DNS is down: no CoreDNS Pod is Ready.',
+    symptom: "Service names don't resolve.",
     more: sentences(dnsEffect(moment), failedVisits(moment)),
     subject: object(world.objects.has(DNS) ? DNS : `${PREFIX.services}kube-system/kube-dns`),
   };

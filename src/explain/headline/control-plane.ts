@@ -120,6 +120,7 @@ function ofLeaders(moment: Moment, reach: Reach): Headline | undefined {
       ...OUTAGE,
       topic: `no-${program}`,
       says,
+      symptom: `At the moment, ${effect}.`,
       more: workloadText(moment),
       subject: lastToFail(moment, program),
     };

@@ -25,6 +25,7 @@ import { nodes } from './nodes.ts';
 import { calm, lastFault, secondCluster } from './overview.ts';
 import { pods } from './pods.ts';
 import { preemptions } from './preemptions.ts';
+import { withRemovalSummary } from './removal.ts';
 import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
 import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';
@@ -58,7 +59,7 @@ export function freshAt(speed: Speed): number {
 }
 
 export function headlineOf(moment: Moment): Headline {
-  const cluster = ofPartialCluster(moment) ?? ofWholeCluster(moment);
+  const cluster = withRemovalSummary(moment, ofPartialCluster(moment) ?? ofWholeCluster(moment));
   return ofReplacement(moment, cluster) ?? withKubeadmWait(moment, withFailedCommand(moment, cluster));
 }
 

@@ -39,6 +39,7 @@ export function withKubeadmWait(moment: Moment, cluster: Headline): Headline {
     rank: Rank.progress,
     bad: cluster.bad,
     says: `kubeadm on ${host} is waiting for ${what}${target === 'cluster-info' ? ` from ${address}` : ''}.`,
+    symptom: missing && `kubeadm on ${host} is stuck waiting, because something that it needs is missing.`,
     next: { text: 'It times out', at: since + timeout, margin: 3 * SECOND },
     more: missing?.says ?? (cluster.bad ? cluster.says : undefined),
     subject: cluster.bad ? cluster.subject : undefined,

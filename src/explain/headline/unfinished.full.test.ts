@@ -3,6 +3,7 @@ import { InvariantChecks } from '../../observe/invariants/index.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
 import { asked } from '../questions/asked.testing.ts';
+import { causeOf } from './headline.ts';
 import { Watched } from './watched.testing.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -13,12 +14,14 @@ const { cluster, model } = run;
 const checks = new InvariantChecks();
 const alarms = new Set<string>();
 const shown = new Set<string>();
+const symptoms = new Set<string>();
 let nextSample = 0;
 run.listener = (events) => {
   checks.see(events);
   if (cluster.now < nextSample) return;
   nextSample = cluster.now + SECOND / 2;
   (run.headline.bad ? alarms : shown).add(run.text);
+  symptoms.add(run.headline.symptom ?? run.headline.says);
 };
 
 const CONFIG = `apiVersion: kubeadm.k8s.io/v1beta4
@@ -74,6 +77,7 @@ it('names each missing part without an alarm', async () => {
   expect(why('deployment shop')).toBe("It has no Pods, because the controller manager isn't installed yet.");
   await phases('mark-control-plane', 'control-plane controller-manager');
   await run.until(/^The controller manager created 3 Pods. They stay Pending, because no scheduler is running.$/);
+  expect(run.headline.symptom).toBe('The controller manager created 3 Pods. They stay Pending.');
   expect(why('pod shop')).toMatch(/the scheduler isn't installed/);
   await phases('control-plane scheduler', 'upload-config all', 'bootstrap-token');
   await run.until(/No worker has joined/);
@@ -104,8 +108,16 @@ it('names the command that removed a part', async () => {
   const removal = `for machine in cp-1; do ssh $machine sudo mv ${MANIFESTS}/kube-scheduler.yaml /root; done`;
   await run.type(removal);
   expect((await run.until(/^No scheduler is available/)).origin?.command).toBe(removal);
+  await run.type('sleep 2');
+  expect(causeOf(run.headline)).toMatch(/^Cause: you removed the scheduler on cp-1 \(at/);
   await run.type('kubectl run late --image nginx:1.27');
   expect(asked(run, 'pod late')).toMatchObject({ bad: true, blame: 'evident', origin: { command: removal } });
+});
+
+it('can report each of these states without naming the missing part', () => {
+  expect(symptoms.size).toBeGreaterThan(10);
+  const answer = /no (etcd|API server|controller|scheduler|worker|CoreDNS)|installed|removed|kube-proxy/i;
+  expect([...symptoms].filter((text) => answer.test(text))).toEqual([]);
 });
 
 it('keeps a second cluster apart, and follows a new one after a reset', async () => {

@@ -114,12 +114,15 @@ function starting(moment: Moment, program: Component): Headline | undefined {
     program === 'kube-apiserver' &&
     (hasCrashed ? process.since - (process.ranFrom ?? 0) >= 20 * SECOND : process?.state === 'running');
   if (needsEtcd && missingPart(moment, 'etcd'))
-    return step(
-      'etcd',
-      'The API server has no etcd to store objects in.',
-      'It exits after trying for 20 s, and the kubelet keeps restarting it.',
-      subject,
-    );
+    return {
+      ...step(
+        'etcd',
+        'The API server has no etcd to store objects in.',
+        'It exits after trying for 20 s, and the kubelet keeps restarting it.',
+        subject,
+      ),
+      symptom: 'The API server serves no requests, and exits 20 s after each start.',
+    };
   if (needsEtcd && hasCrashed && (etcd?.startedAt ?? 0) > process.since - 5 * SECOND)
     return {
       ...step(
@@ -128,6 +131,7 @@ function starting(moment: Moment, program: Component): Headline | undefined {
         'The API server crashed without it, so the kubelet is waiting before the next restart.',
         subject,
       ),
+      symptom: 'etcd is running now, and the API server is waiting for its next restart.',
       waits: true,
     };
   if (hasCrashed) return exited(moment, name, process);
@@ -172,8 +176,10 @@ export function nextPart(moment: Moment): Headline | undefined {
       key === undefined ? 'The API server can store objects in etcd.' : `Deployment ${nameIn(key)} is stored in etcd.`;
     const more = `${key === undefined ? 'Nothing acts on them' : 'It has no Pods'}, because no controller manager is running.`;
     return (
-      starting(moment, 'kube-controller-manager') ??
-      step('controllers', says, more, key === undefined ? undefined : object(key))
+      starting(moment, 'kube-controller-manager') ?? {
+        ...step('controllers', says, more, key === undefined ? undefined : object(key)),
+        symptom: key && `${says} It has no Pods.`,
+      }
     );
   }
   const pending = podsOf(world).filter(({ node, namespace }) => node === '' && !isSystem(namespace));
@@ -188,7 +194,10 @@ export function nextPart(moment: Moment): Headline | undefined {
       ? [`${creator} ${pods}.`, stay]
       : ['The controller manager is running.', 'New Pods will stay Pending'];
     return (
-      starting(moment, 'kube-scheduler') ?? step('scheduler', says, `${effect}, because no scheduler is running.`, pod)
+      starting(moment, 'kube-scheduler') ?? {
+        ...step('scheduler', says, `${effect}, because no scheduler is running.`, pod),
+        symptom: `${says} ${effect}.`,
+      }
     );
   }
   const nodes = storedUnder(world, PREFIX.nodes).map(({ key }) => nameIn(key));
@@ -255,6 +264,15 @@ export const removedParts: HeadlineRule = (moment) =>
   REMOVAL_EFFECTS.flatMap(([part, effect]) => {
     const { bad, says = '', causes: [cause] = [] } = forLackOf(moment, part, effect) ?? {};
     return bad
-      ? [{ topic: `no-${part}`, rank: Rank.lasting, bad, says, origin: cause && originAt(moment.history, cause) }]
+      ? [
+          {
+            topic: `no-${part}`,
+            rank: Rank.lasting,
+            bad,
+            says,
+            symptom: `${effect}.`,
+            origin: cause && originAt(moment.history, cause),
+          },
+        ]
       : [];
   });

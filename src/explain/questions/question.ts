@@ -61,4 +61,6 @@ export interface Origin {
   readonly command: string;
   /** What the command wrote, if its text doesn't show that. */
   readonly objects?: string;
+  /** What the command did, for when it is too long to quote. */
+  readonly summary?: string;
 }

@@ -90,9 +90,10 @@ export function originAt(history: History, cause: Cause): Origin {
 const MAX_COMMAND = 44;
 
 /** `kubectl patch service web … (at 0:42)` */
-export function originText({ command, objects, at }: Origin): string {
+export function originText({ command, objects, summary, at }: Origin): string {
   const line = command.replaceAll(/\s+/g, ' ');
-  const short = line.length > MAX_COMMAND ? `${line.slice(0, MAX_COMMAND).replace(/(?: -\S*)* \S*$/, '')} …` : line;
+  const short =
+    line.length > MAX_COMMAND ? (summary ?? `${line.slice(0, MAX_COMMAND).replace(/(?: -\S*)* \S*$/, '')} …`) : line;
   return `${short} (${objects === undefined ? '' : `${objects}, `}at ${duration(at)})`;
 }
 

@@ -4,6 +4,7 @@ import { addCommands, CLUSTER, openTargets, type Part } from '../../builder/part
 import { parseTopology } from '../../cluster/topology.ts';
 import { tell } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
+import { hideDiagnosis } from '../stores/guide.ts';
 import { runOnLaptop } from './run-on-laptop.ts';
 
 interface Drop {
@@ -15,6 +16,11 @@ interface Drop {
 
 /** The drops whose commands are running or waiting for their turn. */
 export const useDrops = create<readonly Drop[]>()(() => []);
+
+const failures = new WeakMap<Run, Set<Part>>();
+
+/** Whether the part's latest drop failed. This only changes together with `useDrops`. */
+export const hasFailed = (run: Run, part: Part): boolean => failures.get(run)?.has(part) === true;
 
 export const dropsOf = (run: Run, part: Part): Drop[] =>
   useDrops.getState().filter((drop) => drop.run === run && drop.part === part);
@@ -44,7 +50,14 @@ export function dropPart(run: Run, part: Part, host: string | undefined): boolea
     return false;
   }
   run.view.getState().set({ toast: undefined, said: `Adding ${part.label}.` });
-  const type = (): Promise<void> => runOnLaptop(run, addCommands(run.trace.getState().model.world, part, target));
+  hideDiagnosis();
+  const failed = failures.get(run) ?? new Set();
+  failures.set(run, failed);
+  failed.delete(part);
+  const type = async (): Promise<void> => {
+    const commands = addCommands(run.trace.getState().model.world, part, target);
+    if (!(await runOnLaptop(run, commands, `Adding ${part.label}`))) failed.add(part);
+  };
   // Joins take turns, because each upload of the certificates replaces the previous key.
   const ended = dropsOf(run, part).at(-1)?.ended.then(type) ?? type();
   const drop = { run, part, target, ended };

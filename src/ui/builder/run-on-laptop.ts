@@ -15,12 +15,13 @@ const isAtHome = (turn: TerminalOutput | undefined): boolean =>
 
 /**
  * Runs commands until one fails, as a single input so that Undo takes them back together. If the front terminal is busy or logged in
- * elsewhere, another one takes them: waiting could deadlock, because the running command may need the part that these add.
+ * elsewhere, another one takes them: waiting could deadlock, because the running command may need the part that these add. Returns false
+ * if a command failed, which the user hears as "`task` failed".
  */
-export async function runOnLaptop(shown: Run, commands: readonly string[]): Promise<void> {
+export async function runOnLaptop(shown: Run, commands: readonly string[], task: string): Promise<boolean> {
   const line = commands.join(' &&\n  ');
   const run = shown.acting(inputs.line(0, line));
-  if (run === undefined) return;
+  if (run === undefined) return true;
   const { terminals, view } = run;
   const taken = reserved.get(run) ?? new Set();
   const { session: front, sessions, set } = view.getState();
@@ -35,8 +36,8 @@ export async function runOnLaptop(shown: Run, commands: readonly string[]): Prom
   }
   const status = await exitStatusOf(run, session, line);
   taken.delete(session);
-  const isHidden = isPhoneNow() || view.getState().session !== session;
-  if (status !== 0 && isHidden) tell(run, `The command failed. See Terminal ${session} for the reason.`, true);
+  if (status !== 0) tell(run, `${task} failed. Terminal ${session} shows why.`, true);
+  return status === 0;
 }
 
 /** Types a line and waits for the next prompt. If the run rejects the input, it has told the user why, and the result is 0. */

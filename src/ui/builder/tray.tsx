@@ -1,12 +1,14 @@
 import { useState, type ComponentProps, type PointerEvent, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { PARTS, type Part } from '../../builder/parts.ts';
-import { Icon } from '../base/icons.tsx';
+import { isWorking } from '../../builder/health.ts';
+import { trayOrder, type Part } from '../../builder/parts.ts';
+import { ComponentIcon, Icon } from '../base/icons.tsx';
 import { trackDrag } from '../palette/pointer-drag.ts';
 import { tell } from '../session/messages.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
+import { useSlowNow } from '../session/use-world.ts';
 import { useGuide } from '../stores/guide.ts';
-import { dropPart, dropsOf, noPlaceText, placesText, targetsOf, useDrops } from './drop.ts';
+import { dropPart, dropsOf, hasFailed, noPlaceText, placesText, targetsOf, useDrops } from './drop.ts';
 import { hostAt, useSlots, type Held } from './slots.ts';
 import css from './tray.module.css';
 
@@ -52,7 +54,10 @@ export function Tray(): ReactNode {
   return (
     <div className={css.tray} role="group" aria-label="parts to add">
       <small>Drag a part</small>
-      {PARTS.map((part) => (
+      <span className="visually-hidden">
+        Or press Enter on it, choose a machine with the arrow keys, and press Enter again.
+      </span>
+      {trayOrder(run.options.seed).map((part) => (
         <PartButton
           key={part.name}
           of={part}
@@ -64,6 +69,7 @@ export function Tray(): ReactNode {
       {held?.pointer &&
         createPortal(
           <div className={css.lifted} style={{ left: held.pointer.x, top: held.pointer.y }}>
+            <PartIcon of={held.part} />
             {held.part.label}
           </div>,
           document.body,
@@ -72,23 +78,37 @@ export function Tray(): ReactNode {
   );
 }
 
+function PartIcon({ of: { name } }: { readonly of: Part }): ReactNode {
+  if (name === 'control-plane') return <Icon name="worker" />;
+  return <ComponentIcon program={name === 'dns' ? 'coredns' : name === 'pod-network' ? 'cni' : name} />;
+}
+
+const BADGES = { installing: 'more', failed: 'close', installed: 'check' } as const;
+
 function PartButton({ of: part, ...props }: { readonly of: Part } & ComponentProps<'button'>): ReactNode {
   const run = useRun();
   const isReady = useGuide((guide) => guide.tray === 'ready');
   const isRunning = useDrops(() => dropsOf(run, part).length > 0);
   const isOpen = useTrace(() => targetsOf(run, part).length > 0);
-  const state = isRunning ? 'installing' : isOpen ? 'available' : 'installed';
+  const openState = useDrops(() => (hasFailed(run, part) ? 'failed' : 'available'));
+  const state = isRunning ? 'installing' : isOpen ? openState : 'installed';
+  useSlowNow();
+  const isDown = state === 'installed' && !isWorking(run.trace.getState().model.world, part.name);
+  const description = `${part.label}, ${state}${isDown ? ' but not working' : ''}`;
   return (
     <button
       type="button"
       className={css.part}
-      aria-label={`${part.label}, ${state}`}
+      aria-label={description}
+      title={description}
+      data-down={isDown || undefined}
       data-part={part.name}
       data-state={state}
       disabled={!isReady}
       {...props}
     >
-      {state !== 'available' && <Icon name={isRunning ? 'more' : 'check'} />}
+      {state !== 'available' && <i className={css.badge}>{isDown ? '!' : <Icon name={BADGES[state]} />}</i>}
+      <PartIcon of={part} />
       <span>{part.label}</span>
     </button>
   );

@@ -17,6 +17,7 @@ export function veiled(headline: Headline, moment: Moment, veil: Guide['veil']):
   if (veil === undefined || headline.topic === 'boot' || headline.topic === 'calm') return headline;
   const { topic, rank, bad, says, subject, next, waits } = headline;
   const more = visitsText(moment);
+  if (veil === 'symptoms') return { topic, rank, bad, says: headline.symptom ?? says, more };
   if (veil === 'future') return { topic, rank, bad, says, subject, more, waits: waits ?? next !== undefined };
   if (veil === 'prediction') return { topic: veil, rank, bad: false, says: 'Waiting for your prediction.' };
   return {

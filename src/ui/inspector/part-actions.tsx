@@ -1,8 +1,8 @@
 import { useMemo, type ReactNode } from 'react';
-import { REMOVAL_NOTES, removeCommands, removedParts, restoreCommands } from '../../builder/removal.ts';
+import { nameOf, REMOVAL_NOTES, removeCommands, removedParts, restoreCommands } from '../../builder/removal.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
-import { PART_NAMES, partOfObject, type PartName } from '../../observe/selectors/installed-parts.ts';
+import { addonOf, PART_NAMES, partOfObject, partState } from '../../observe/selectors/installed-parts.ts';
 import { objectOf } from '../../observe/store/stored.ts';
 import { runOnLaptop } from '../builder/run-on-laptop.ts';
 import { stable, useDerived } from '../machines/shown-map.ts';
@@ -11,9 +11,6 @@ import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import css from './actions.module.css';
-
-const nameOf = (part: PartName): string =>
-  part === 'dns' ? 'CoreDNS' : part === 'pod-network' ? 'the Pod network' : part;
 
 /** Takes the selected component or add-on out of the cluster, and puts it back. */
 export function PartActions({ target }: { readonly target: Target }): ReactNode {
@@ -30,7 +27,7 @@ export function PartActions({ target }: { readonly target: Target }): ReactNode 
           key={index}
           type="button"
           title={['Types into the terminal:', ...commands].join('\n')}
-          onClick={() => void runOnLaptop(run, commands)}
+          onClick={() => void runOnLaptop(run, commands, `“${label}”`)}
         >
           {label}
         </button>
@@ -47,9 +44,11 @@ function partActionsOf(world: World, target: Target): { actions: Action[]; notes
     target.kind === 'component'
       ? PART_NAMES.find((name) => name === target.program)
       : stored && partOfObject(objectOf(stored));
-  // A removed add-on has no Pod left to select, so its deleted Pods and every machine offer it.
-  const offersAll = target.kind === 'machine' || (target.kind === 'pod' && stored === undefined);
-  const removed = offersAll || part ? removedParts(world).filter((name) => offersAll || name === part) : [];
+  const removed = removedParts(world).filter((name) => {
+    if (target.kind === 'machine') return partState(world, name, target.host) === 'removed';
+    // The selected Pod disappears with its add-on.
+    return target.kind === 'pod' && stored === undefined ? addonOf(world, name) !== undefined : name === part;
+  });
   const actions = removed.map((name) => ({
     label: `Put back ${nameOf(name)}`,
     commands: restoreCommands(world, name),

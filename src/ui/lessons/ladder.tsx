@@ -1,13 +1,15 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react';
 import type { ShownGoal } from '../../course/goals.ts';
 import { useRun } from '../session/use-run.ts';
-import { useGuide } from '../stores/guide.ts';
+import { askForDiagnosis, hideDiagnosis, useGuide } from '../stores/guide.ts';
 import { useScreen } from '../widgets/panes/frame-store.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { GoalMark } from './goal-list.tsx';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
 import { Button } from './parts.tsx';
+
+const spoken = (markdown: string): string => markdown.replaceAll(/`|\*\*/g, '');
 
 /** Goals that must all hold at once. The first unmet one shows its symptom, and keeps the answer behind Hint. */
 export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]; onHint?(): void }): ReactNode {
@@ -18,14 +20,19 @@ export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]
   const element = useRef<HTMLLIElement>(null);
   const current = goals.find(({ mark }) => mark !== 'met');
   const title = current?.words;
+  // A note can quote a changing log line, so it is spoken only when the goal or the symptom's hint changes.
+  const announce = useEffectEvent(() => {
+    if (current !== undefined) view.getState().say(`Next goal: ${title}. ${spoken(current.note)}`);
+  });
+  useEffect(() => announce(), [view, title, current?.hint]);
   useEffect(() => {
-    if (title !== undefined) view.getState().say(`Next goal: ${title}`);
     useGuide.setState({ hasNews: useScreen.getState().tab !== 'lesson' });
     // The goal grows with its hint, and on a phone it can be behind another tab.
     const observer = new ResizeObserver(() => element.current?.scrollIntoView({ block: 'nearest' }));
     if (element.current !== null) observer.observe(element.current);
     return () => observer.disconnect();
   }, [view, title]);
+  useEffect(() => (hasTray ? hideDiagnosis : undefined), [hasTray, title, current?.hint]);
   const showTray = (): void => {
     view.getState().select(undefined);
     useScreen.setState({ tab: 'cluster' });
@@ -33,7 +40,11 @@ export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]
   const showHint = (hint: string): void => {
     setHints([...hints, hint]);
     element.current?.focus();
-    onHint?.();
+    view.getState().say(`Hint: ${spoken(hint)}`);
+    // The hint and the diagnosis give the same answer, so together they count once.
+    const { veil, hasAsked } = useGuide.getState();
+    if (veil === 'symptoms') askForDiagnosis();
+    else if (!hasTray || !hasAsked) onHint?.();
   };
   return (
     <section className={`${css.goals} ${css.ladder}`} aria-label="goals">

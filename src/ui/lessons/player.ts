@@ -1,9 +1,11 @@
 import { create, createStore } from 'zustand';
 import type { Prediction, Script } from '../../course/lesson.ts';
 import { progressOf } from '../../course/progress.ts';
+import { preparationOf } from '../../course/rounds.ts';
 import { ScriptError } from '../../course/script.ts';
 import { needsProof } from '../../course/verdict.ts';
 import { openPanel, showLayout, useScreen } from '../widgets/panes/frame-store.ts';
+import { isHiddenInput } from '../session/branches/actions.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
@@ -15,8 +17,9 @@ import { Judges } from './judges.ts';
 import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
 import { Pace, skipToNextGoal, skipWait } from './pace.ts';
 import { keepPlace, NO_HELP, type Guesses, type Help, type Place, type Resume } from './place.ts';
-import { mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
+import { isInRound, mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
 import { valueOf } from './predictions.ts';
+import { prepareRound } from './prepare-round.ts';
 import { usePresentQuestion } from './present-question.ts';
 import type { Guess } from './question.ts';
 import { reportProgress, reportQuestion } from './reports.ts';
@@ -45,12 +48,14 @@ export interface PlayerState {
   /** The number of hints that the step shows. */
   readonly hints: number;
   readonly solution: 'hidden' | 'running' | 'shown';
+  /** The running script isn't the solution, but the hidden start of a round. */
+  readonly isPreparing: boolean;
   readonly trial?: Trial | undefined;
   /** Changes with the shown run and with its judge. */
   readonly version: number;
 }
 
-const FRESH_STEP = { hints: 0, solution: 'hidden', problem: undefined } as const;
+const FRESH_STEP = { hints: 0, solution: 'hidden', isPreparing: false, problem: undefined } as const;
 /** Milliseconds between two saves of a homework. */
 const SAVE_INTERVAL = 2_000;
 
@@ -100,11 +105,17 @@ export class Player {
     const { cursor = 0, guesses = new Map(), help = opening.homework?.help ?? NO_HELP } = resume ?? {};
     this.state.setState({ cursor, guesses, help });
     usePlayer.setState({ player: this });
-    const veil = opening.lesson.kind === 'exercise' ? 'exercise' : 'future';
+    // A replay would show a round's part being removed.
+    const hidesCluster =
+      opening.lesson.rounds > 0 &&
+      resume?.recording.inputs.some((input) => input.at > resume.start.at && isHiddenInput(input)) === true;
+    const usualVeil = opening.lesson.tray ? 'symptoms' : 'future';
+    const veil = opening.lesson.kind === 'exercise' || hidesCluster ? 'exercise' : usualVeil;
     useGuide.setState({
       isOpen: true,
       inspects: false,
       veil,
+      hidesCluster,
       hasAsked: false,
       tray: opening.lesson.tray ? 'waiting' : undefined,
     });
@@ -143,12 +154,40 @@ export class Player {
   }
 
   hint(): void {
-    const { index = 0, step } = this.position ?? {};
-    // Each goal of a ladder has its own hint, so the count continues after an Undo or a reload.
-    if (step?.goal?.isLadder) return this.#countHints((this.state.getState().help.hints[index] ?? 0) + 1);
+    const step = this.position?.step;
+    if (step?.goal?.isLadder) return this.countHint();
     const hints = this.state.getState().hints + 1;
     this.state.setState({ hints });
-    this.#countHints(hints);
+    if (step?.round === undefined) this.#countHints(hints);
+    else this.countHint();
+  }
+
+  /** Ladders and rounds have no fixed list of hints, so their count continues after an Undo or a reload. */
+  countHint(): void {
+    this.#countHints((this.state.getState().help.hints[this.position?.index ?? 0] ?? 0) + 1);
+  }
+
+  async startRound(): Promise<void> {
+    const { shown, position, opening } = this;
+    if (shown === undefined || position === undefined || this.state.getState().solution === 'running') return;
+    const isWanted = (): boolean => this.shown === shown && !this.#ending.signal.aborted;
+    this.state.setState({ solution: 'running', isPreparing: true, problem: undefined });
+    let problem: string | undefined;
+    try {
+      await this.#pace.handOver(shown.run);
+      await prepareRound(shown, preparationOf(opening.lesson, opening.seed, position.step), isWanted);
+    } catch (error) {
+      problem = `The round needs a working cluster. Restart the step to get yours back. (${messageOf(error)})`;
+    }
+    if (!isWanted()) return;
+    this.#needsPace = true;
+    this.#change({ ...FRESH_STEP, problem });
+  }
+
+  /** Puts back the part that the learner has identified. Unlike Show me, this isn't help. */
+  async restorePart(): Promise<void> {
+    const { position } = this;
+    if (position !== undefined) await this.#play(position.step.solution, [undefined], position.index);
   }
 
   #countHints(count: number): void {
@@ -261,7 +300,7 @@ export class Player {
     if (shown !== undefined) shown.run.work.builderStart = undefined;
     keepPlace(this.opening, undefined);
     usePlayer.setState({ player: undefined });
-    useGuide.setState({ isOpen: false, tray: undefined, veil: undefined });
+    useGuide.setState({ isOpen: false, tray: undefined, veil: undefined, hidesCluster: false });
     if (/^#(lesson|lesson-text|homework|build)=/.test(location.hash))
       history.replaceState(null, '', `#seed=${this.opening.seed}`);
   }
@@ -296,7 +335,12 @@ export class Player {
     if (this.opening.name === BUILDER) run.work.builderStart = judges.start.at;
     if (lesson.tray && !this.#ending.signal.aborted) useGuide.setState({ tray: 'ready' });
     this.#findNeeded(judges);
-    this.goTo(this.state.getState().cursor);
+    // A saved or shared run has no cursor, so it opens at the round that it had reached.
+    const { results } = judged.judge;
+    const round = lesson.steps.findLastIndex(
+      (step, i) => step.round !== undefined && results[i]?.actedAt !== undefined,
+    );
+    this.goTo(Math.max(round, this.state.getState().cursor));
   }
 
   #findNeeded(judges: Judges): void {
@@ -332,7 +376,12 @@ export class Player {
     // The diagnosis of an exercise counts as a hint.
     signal.addEventListener(
       'abort',
-      useGuide.subscribe((now, before) => now.hasAsked && !before.hasAsked && this.#countHints(1)),
+      useGuide.subscribe((now, before) => {
+        if (now.hasAsked === before.hasAsked || !now.isOpen || !before.isOpen) return;
+        if (!now.hasAsked) this.#change();
+        else if (before.veil === 'symptoms') this.countHint();
+        else this.#countHints(1);
+      }),
     );
     addEventListener('pagehide', () => this.keepPlace(), { signal });
     // A browser does not finish a write to its database while the page closes.
@@ -389,11 +438,14 @@ export class Player {
   /** Makes the run's pace, the page's panels and the reports agree with the learner's position. */
   #arrange(): void {
     const { shown, home, position, opening } = this;
-    const { guesses } = this.state.getState();
+    const { guesses, solution } = this.state.getState();
     if (shown === undefined || home === undefined || position === undefined) return this.#pace.release();
     const { results } = home.judge;
     const hasAsked = useGuide.getState().hasAsked === true;
-    useGuide.setState({ veil: veilOf(opening.lesson, results, position, { guesses, hasAsked }) });
+    const isUnsolvedRound = position.step.round !== undefined && results[position.index]?.doneAt === undefined;
+    const hidesCluster = (isUnsolvedRound || isInRound(opening.lesson, results)) && solution === 'hidden';
+    const veil = hidesCluster ? 'exercise' : veilOf(opening.lesson, results, position, { guesses, hasAsked });
+    useGuide.setState({ veil, hidesCluster });
     reportQuestion(opening, home.judge, position);
     if (position.stage === 'reveal') reportProgress(opening, home.judge, position, this.state.getState());
     if (position.stage === 'reveal' && opening.homework !== undefined) this.keepPlace();

@@ -4,7 +4,7 @@ import type { Lesson, Part, Prediction, Step } from '../../course/lesson.ts';
 import type { Guide } from '../stores/guide.ts';
 import type { Guesses } from './place.ts';
 
-type Results = readonly (Pick<StepResult, 'doneAt'> | undefined)[];
+type Results = readonly (Pick<StepResult, 'doneAt' | 'actedAt'> | undefined)[];
 type Steps = Pick<Lesson, 'steps' | 'kind'>;
 
 export interface Position {
@@ -39,7 +39,7 @@ export function mustHold({ steps }: Steps, results: Results, { stage }: Position
 
 /** `hasAsked`: the learner wants to see the diagnosis of an exercise. */
 export function veilOf(
-  { steps, kind }: Steps,
+  { steps, kind, tray }: Steps & Partial<Pick<Lesson, 'tray'>>,
   results: Results,
   position: Position,
   { guesses, hasAsked }: { readonly guesses: Guesses; readonly hasAsked: boolean },
@@ -52,7 +52,14 @@ export function veilOf(
   );
   if (switches.at(-1) === 'off' && !hasAsked) return 'exercise';
   if (stage === 'predict') return 'prediction';
-  return steps.some((step) => openIn(step, guesses) !== undefined) ? 'future' : undefined;
+  if (tray && position.step.goal?.isLadder && stage === 'act' && !hasAsked) return 'symptoms';
+  return steps.some((step) => step.round === undefined && openIn(step, guesses) !== undefined) ? 'future' : undefined;
+}
+
+/** Whether a round has removed its part and isn't over, whichever step the learner is looking at. */
+export function isInRound({ steps }: Steps, results: Results): boolean {
+  const { actedAt, doneAt } = results.at(-1) ?? {};
+  return steps[results.length - 1]?.round !== undefined && actedAt !== undefined && doneAt === undefined;
 }
 
 /** All parts that the learner has met, in their order. */

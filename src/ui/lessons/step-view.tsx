@@ -5,7 +5,7 @@ import type { Judge } from '../../course/judge.ts';
 import type { Part, Prediction, Script, Step } from '../../course/lesson.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
 import { useSlowNow } from '../session/use-world.ts';
-import { askForDiagnosis, useGuide } from '../stores/guide.ts';
+import { askForDiagnosis, useGuide, useHidesCluster } from '../stores/guide.ts';
 import { DrillNote } from './drill-note.tsx';
 import { GoalList } from './goal-list.tsx';
 import { Ladder } from './ladder.tsx';
@@ -17,6 +17,7 @@ import type { Position } from './position.ts';
 import { PredictionInput } from './prediction-input.tsx';
 import { optionAt, questionOf } from './predictions.ts';
 import { Difference, Pending, Result } from './result.tsx';
+import { RoundView } from './round-view.tsx';
 import { unsavedFiles } from './unsaved-files.ts';
 
 interface Props {
@@ -27,10 +28,19 @@ interface Props {
 }
 
 export function StepView(props: Props): ReactNode {
-  const { index, stage, open } = props.position;
+  const { index, step, stage, open } = props.position;
   const isTrial = useStore(props.player.state, ({ trial }) => trial !== undefined);
   const isPlaying = useStore(props.player.state, ({ solution }) => solution === 'running');
   if (isTrial) return <TrialView {...props} />;
+  if (step.round !== undefined && (isPlaying || props.judge.results[index]?.doneAt === undefined))
+    return (
+      <RoundView
+        key={index}
+        {...props}
+        skipButton={<SkipButton player={props.player} isMain />}
+        trouble={<Trouble {...props} isStuck={false} />}
+      />
+    );
   if (open !== undefined) return <PredictView key={open.name} {...props} prediction={open} />;
   return stage === 'act' || isPlaying ? <ActView key={index} {...props} /> : <RevealView key={index} {...props} />;
 }
@@ -134,12 +144,14 @@ function ActView({ player, judge, position: { index, step } }: Props): ReactNode
           isTimed={isWaiting}
         />
       ))}
-      {step.hints.slice(0, hints).map(({ line, markdown }) => (
-        <div key={line} className={css.hint} role="note" aria-label="hint">
-          <LessonText text={judge.fill(markdown)} />
-        </div>
-      ))}
-      {solution !== 'hidden' && <Solution judge={judge} script={step.solution} />}
+      <div style={{ display: 'contents' }} aria-live="polite">
+        {step.hints.slice(0, hints).map(({ line, markdown }) => (
+          <div key={line} className={css.hint} role="note" aria-label="hint">
+            <LessonText text={judge.fill(markdown)} />
+          </div>
+        ))}
+        {solution !== 'hidden' && <Solution judge={judge} script={step.solution} />}
+      </div>
       {isLadder ? <Ladder goals={goals} onHint={() => player.hint()} /> : <GoalList goals={goals} />}
       <DrillNote judge={judge} />
       <Unsaved />
@@ -172,7 +184,7 @@ const textsOf = (step: Step | undefined): Part[] =>
 /** The goals change with the cluster, also while the judge's results stay. */
 function useGoals(judge: Judge, index: number): ReturnType<typeof goalsOf> {
   useSlowNow();
-  return judge.results.length === index + 1 ? goalsOf(judge) : [];
+  return goalsOf(judge, index);
 }
 
 /** Beginners edit a file and then type a command, which reads the old text. */
@@ -274,7 +286,9 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
   const buttons = (
     <>
       {index > 0 && <Button onClick={() => player.goTo(index - 1)}>Back</Button>}
-      {hasGoal && <Button onClick={() => void player.tryDifferently(false)}>Try it differently</Button>}
+      {hasGoal && step.round === undefined && (
+        <Button onClick={() => void player.tryDifferently(false)}>Try it differently</Button>
+      )}
       <Button isMain isLast onClick={() => player.goTo(index + 1)}>
         Next
       </Button>
@@ -292,7 +306,7 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
           guess={guesses.get(prediction.name) ?? undefined}
         />
       ))}
-      {solution === 'shown' && <Solution judge={judge} script={step.solution} />}
+      {solution === 'shown' && step.round === undefined && <Solution judge={judge} script={step.solution} />}
       <Parts judge={judge} parts={step.reveal} />
       {step.goal?.isLadder && <FinishedLadder judge={judge} index={index} />}
       {step.otherwise !== undefined && (
@@ -307,7 +321,8 @@ function RevealView({ player, judge, position: { index, step } }: Props): ReactN
 
 /** Its goals stay live, so that the learner can see what removing a part breaks. Hints are free by now. */
 function FinishedLadder({ judge, index }: { readonly judge: Judge; readonly index: number }): ReactNode {
-  return <Ladder goals={useGoals(judge, index)} />;
+  const goals = useGoals(judge, index);
+  return useHidesCluster() ? null : <Ladder goals={goals} />;
 }
 
 function TrialView({ player, judge, position: { index, step } }: Props): ReactNode {

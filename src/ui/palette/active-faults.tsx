@@ -2,16 +2,30 @@ import type { ReactNode } from 'react';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import type { Command } from '../commands/registry.ts';
+import { useIsUntouched } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
 import { HEAL_ALL } from './palette-commands.ts';
 import css from './palette.module.css';
 
 /** More faults share a menu. */
 const MAX_SHOWN = 2;
 
-/** The faults that last. A click heals one. */
+const RemovedParts = late(async () => (await import('../builder/removed-parts.tsx')).RemovedParts);
+
+/** The faults that last and the parts that were removed. A click reverses one. */
 export function ActiveFaults(): ReactNode {
+  const faultsOnly = <Repairs putBacks={[]} />;
+  if (useIsUntouched()) return faultsOnly;
+  return (
+    <Boundary part="The list of removed parts" loading={faultsOnly}>
+      <RemovedParts>{(putBacks) => <Repairs putBacks={putBacks} />}</RemovedParts>
+    </Boundary>
+  );
+}
+
+function Repairs({ putBacks }: { readonly putBacks: readonly Command[] }): ReactNode {
   const world = useWorld('faults');
   const heals = [...world.faults.values()].map(({ id, text }): Command => ({
     name: `Heal: ${text}`,
@@ -19,22 +33,23 @@ export function ActiveFaults(): ReactNode {
     label: text,
     act: ({ run }) => void run.control.fault(`heal ${id}`),
   }));
-  if (useVeil() === 'exercise' || heals.length === 0) return null;
+  const repairs = [...heals, ...putBacks];
+  if (useVeil() === 'exercise' || repairs.length === 0) return null;
   return (
     <section className={css.active} aria-label="active faults">
-      {heals.length <= MAX_SHOWN ? (
-        heals.map((heal, i) => (
-          <CommandButton key={i} command={heal} className={css.broken} aria-label={heal.name}>
-            <span>{heal.label}</span> <b>Heal</b>
+      {repairs.length <= MAX_SHOWN ? (
+        repairs.map((repair, i) => (
+          <CommandButton key={i} command={repair} className={css.broken} aria-label={repair.name}>
+            <b style={{ order: 1 }}>{heals.includes(repair) ? 'Heal' : 'Put back'}</b> <span>{repair.label}</span>
           </CommandButton>
         ))
       ) : (
         <CommandMenu
-          label={`${heals.length} faults`}
+          label={`${repairs.length} faults`}
           className={css.broken}
-          groups={[heals.map(({ name, act }) => ({ name, act }))]}
+          groups={[repairs.map(({ name, act }) => ({ name, act }))]}
         >
-          <span>{heals.length} faults</span>
+          <span>{repairs.length} faults</span>
         </CommandMenu>
       )}
       {heals.length > 1 && <CommandButton command={HEAL_ALL} className={css.pill} />}

@@ -11,7 +11,7 @@ export interface Guide {
   readonly hasNews?: boolean;
   /** The lesson has paused the run, and lets it run for each command. */
   readonly isHolding?: boolean;
-  /** The learner has asked for the diagnosis of an exercise. */
+  /** The learner has asked for the diagnosis of an exercise, or of the builder's current symptom. */
   readonly hasAsked?: boolean;
   /**
    * `future`: questions will come, so the page predicts nothing. `prediction`: a question is open, so it explains nothing either.
@@ -30,3 +30,6 @@ export const useVeil = (): Guide['veil'] => useGuide((guide) => guide.veil);
 export const useHidesCluster = (): boolean => useGuide((guide) => guide.hidesCluster === true);
 
 export const askForDiagnosis = (): void => useGuide.setState({ veil: undefined, hasAsked: true });
+
+/** The builder's next symptom is a new question. */
+export const hideDiagnosis = (): void => useGuide.setState({ hasAsked: false });

@@ -1,8 +1,8 @@
 // Undo takes back one step, such as a heal or a saved file. "Without it?" removes a whole action, as a proof does.
 import { Dashboard, GatewayHost, parseGatewayInput } from '../../../api/protocols/gateway.ts';
 import { Internet, parseVisitorsInput } from '../../../api/visitors.ts';
-import { parseInput } from '../../../cli/terminal/messages.ts';
-import { actionsOf, type UserAction } from '../../../proof/actions.ts';
+import { parseInput, SETUP_SESSION } from '../../../cli/terminal/messages.ts';
+import { actionsOf, messageOf, type UserAction } from '../../../proof/actions.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { Input, InputAction } from '../../../sim/session.ts';
 import { shownNames } from '../../../observe/model/shown-names.ts';
@@ -33,11 +33,14 @@ function oneLine(whole: string): string {
   return text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH - 1)}…` : text;
 }
 
-/** The last thing that the user did after a time. Undo goes back before it. */
+/** A lesson typed it into a terminal that the student can't see. */
+export const isHiddenInput = (input: Input): boolean => (messageOf(input)?.session ?? 0) >= SETUP_SESSION;
+
+/** The last thing that the user did after a time, and after the lesson's last hidden command. Undo goes back before it. */
 export function lastAction(inputs: readonly Input[], after: Micros): LastAction | undefined {
   for (let i = inputs.length - 1; i >= 0; i--) {
     const input = inputs[i];
-    if (input === undefined || input.at <= after) return undefined;
+    if (input === undefined || input.at <= after || isHiddenInput(input)) return undefined;
     const text = actionText(input);
     if (text !== undefined && !isTypedFault(inputs, i)) return { at: input.at, text };
   }
