@@ -11,13 +11,13 @@ export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPrevi
   useEffect(() => {
     const picture = stage.current;
     if (picture === null || (selected === undefined && !isPreview)) return undefined;
-    const scroller = picture.querySelector('main > *');
-    const top = scroller?.scrollTop ?? 0;
-    const reveal = (): void => {
+    const scroller = (): Element | null => picture.querySelector('main > *');
+    const top = scroller()?.scrollTop ?? 0;
+    const reveal = (alignsMachine: boolean): void => {
       // When a sheet shrinks or closes, what it pushed out of view comes back.
-      scroller?.scrollTo({ top });
+      scroller()?.scrollTo({ top });
       const target = selected && picture.querySelector(`[data-target="${CSS.escape(targetId(selected))}"]`);
-      if (isPreview)
+      if (alignsMachine)
         scrollTo(target?.closest('[data-target^="machine:"]') ?? defaultSubject(picture), picture, 'start');
       scrollTo(target, picture, 'nearest');
     };
@@ -25,7 +25,7 @@ export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPrevi
     const observer = new ResizeObserver(() => {
       cancelAnimationFrame(frame);
       // The map needs a frame to lay itself out for the new size.
-      frame = requestAnimationFrame(() => (frame = requestAnimationFrame(reveal)));
+      frame = requestAnimationFrame(() => (frame = requestAnimationFrame(() => reveal(isPreview))));
     });
     const listening = new AbortController();
     const stop = (): void => {
@@ -37,7 +37,7 @@ export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPrevi
     for (const type of ['wheel', 'pointerdown', 'keydown'])
       picture.addEventListener(type, stop, { capture: true, passive: true, signal: listening.signal });
     return () => {
-      if (!listening.signal.aborted) reveal();
+      if (!listening.signal.aborted) reveal(false);
       stop();
     };
   }, [stage, selected, isPreview]);
