@@ -24,7 +24,10 @@ let last: Exam | undefined;
 export async function openExamAddress(home: Page, words: URLSearchParams, previousUrl = ''): Promise<void> {
   const name = EXAM_NAMES.find((known) => known === words.get('exam'));
   if (name === undefined) throw new Error(`exam must be ${EXAM_NAMES.join(' or ')}: got ${words.get('exam')}`);
-  const extra = [...words.keys()].find((word) => !PARAMETERS.includes(word));
+  // An exam always runs in one thread, so asking for that is harmless.
+  const [extra] =
+    [...words].find(([word, value]) => !PARAMETERS.includes(word) && `${word}=${value}` !== 'placement=in-thread') ??
+    [];
   if (extra !== undefined) throw new Error(`An exam chooses its own clusters, so remove ${extra} from the address.`);
   if (words.has('draw') && words.has('seed')) throw new Error('An exam takes draw or seed, but not both.');
   const draw = words.get('draw');
