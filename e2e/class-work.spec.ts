@@ -74,9 +74,9 @@ test("links open their run on a class's server, and students get their work when
   await test.step('lessons and examples open without a code, also at the short address', async () => {
     const stranger = await browser.newPage();
     await stranger.goto(`${address}/#lesson=tour&placement=in-thread`);
-    await expect(stranger.locator('section[aria-label="lesson"]')).toContainText('A tour of the cluster');
+    await expect(stranger.locator('section[aria-label="lesson"]')).toContainText('Your first kubectl commands');
     await stranger.reload();
-    await expect(stranger.locator('section[aria-label="lesson"]')).toContainText('A tour of the cluster');
+    await expect(stranger.locator('section[aria-label="lesson"]')).toContainText('Your first kubectl commands');
     await button(stranger, 'Join the class').click();
     await expect(button(stranger, 'Join')).toBeVisible();
     await stranger.evaluate((hash) => (location.hash = hash), `example=self-healing&${TINY}`);

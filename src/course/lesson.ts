@@ -107,7 +107,7 @@ export interface Show {
   /** Words for `Judge.target`. */
   readonly select?: string;
   readonly tab?: 'why' | 'yaml' | 'events' | 'logs' | 'belief' | 'rules';
-  readonly records?: 'etcd' | 'dashboard' | 'messages' | 'events' | 'invariants' | 'internet';
+  readonly records?: 'etcd' | 'dashboard' | 'messages' | 'events' | 'invariants' | 'internet' | 'off';
   /** `on`, `off`, or the believer: `cp-1/kube-scheduler`. */
   readonly belief?: string;
   readonly traffic?: 'all' | 'usual';

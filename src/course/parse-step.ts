@@ -22,7 +22,9 @@ const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   view: (text) => ({ view: oneOf(['machines', 'apps'])(text) }),
   select: (select) => ({ select }),
   tab: (text) => ({ tab: oneOf(['why', 'yaml', 'events', 'logs', 'belief', 'rules'])(text) }),
-  records: (text) => ({ records: oneOf(['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'])(text) }),
+  records: (text) => ({
+    records: oneOf(['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet', 'off'])(text),
+  }),
   belief: (text) => ({ belief: /\/|\{\{/.test(text) ? text : oneOf(['on', 'off', 'MACHINE/PROGRAM'])(text) }),
   traffic: (text) => ({ traffic: oneOf(['all', 'usual'])(text) }),
   details: (text) => ({ details: oneOf(['on', 'off'])(text) }),

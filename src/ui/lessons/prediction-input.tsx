@@ -62,7 +62,7 @@ export function PredictionInput({ question, onGuess, submit = 'Predict', watchPi
         <button type="submit" disabled={!isReady}>
           {submit}
         </button>
-        {question.many && chosen.length === 0 && (
+        {question.many && !question.ordered && chosen.length === 0 && (
           <button type="button" onClick={() => onGuess([])}>
             None of them
           </button>

@@ -20,6 +20,16 @@ export function guessText({ kind, options, ordered }: Question, guess: Guess): s
   return labels.length === 0 ? 'none' : labels.join(ordered ? ' → ' : ', ');
 }
 
+/** Says where a guessed order first departs from the real one, in Markdown. Empty if they are the same. */
+export function orderDifference(guess: readonly string[], fact: readonly string[]): string {
+  const index = (guess.length > fact.length ? guess : fact).findIndex((_, i) => guess[i] !== fact[i]);
+  if (index < 0) return '';
+  const [guessed, actual] = [guess[index], fact[index]];
+  if (guessed === undefined) return `Your order stops before number ${index + 1}, **${actual}**.`;
+  if (actual === undefined) return `The real order ends before your number ${index + 1}, **${guessed}**.`;
+  return `The first difference is number ${index + 1}: it was **${actual}**, not **${guessed}**.`;
+}
+
 export function isGuessFor({ kind, options, many }: Question, value: unknown): value is Guess {
   if (kind === 'when' || kind === 'number') return typeof value === 'number' && Number.isFinite(value) && value >= 0;
   if (!Array.isArray(value) || new Set(value).size < value.length || (!many && value.length !== 1)) return false;

@@ -7,7 +7,7 @@ import { useSlowNow } from '../session/use-world.ts';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
 import { guessOf, questionOf } from './predictions.ts';
-import { guessText, secondsText } from './question.ts';
+import { guessText, orderDifference, secondsText } from './question.ts';
 import { TimeScale, type Mark } from './time-scale.tsx';
 
 interface Props {
@@ -72,6 +72,9 @@ export function Result(props: Props): ReactNode {
         <LessonText text={fill(prediction.question)} />
       </div>
       <LessonText isOurs text={sentenceOf(props, fact, verdict?.isRight === true)} />
+      {prediction.isOrdered && verdict?.isRight === false && typeof guess === 'object' && typeof fact === 'object' && (
+        <LessonText isOurs text={orderDifference(guess, fact)} />
+      )}
       {isTime && <TimeScale marks={[...markOf(guess, 'You: ', 'guess'), ...markOf(fact, 'Actual: ', 'fact')]} />}
       {verdict !== undefined && verdict.say !== '' && <LessonText text={verdict.say} />}
     </div>

@@ -17,7 +17,8 @@ export function applyShow(run: Run, judge: Judge, show: Show): void {
   }
   if (select !== undefined) set({ selected: judge.target(select) });
   if (tab !== undefined) set({ tab });
-  if (records !== undefined)
+  if (records === 'off') set({ isSplit: false, showsRecords: false });
+  else if (records !== undefined)
     set({ right: records, isRawLog: records === 'etcd', isSplit: true, showsRecords: false, edited: false });
   if (traffic !== undefined) set({ allTraffic: traffic === 'all' });
   if (details !== undefined) set({ details: details === 'on' });
