@@ -1,16 +1,27 @@
-// A Vite plugin: `NAME.md?header` gives the header of a lesson, so that the list of lessons loads none of their texts.
+// A Vite plugin that lets the list of lessons load none of their texts. `NAME.md?header` gives a lesson's header, and `NAME.md?terms` the
+// words that the search should find it by.
 import { readFile } from 'node:fs/promises';
+
+/** Headings, bold text, inline code, and names such as ClusterIP. */
+const TERM = /^## .*|\*\*.+?\*\*|`[^`\n]+`|\b[A-Za-z]+[A-Z]\w*/gm;
+
+const PARTS = {
+  header: (text) => /^---[\s\S]*?\n---\r?\n/.exec(text)?.[0] ?? '',
+  terms(text) {
+    const terms = (text.match(TERM) ?? []).join(' ').toLowerCase();
+    return [...new Set(terms.match(/[a-z][a-z-]{2,}/g))].join(' ');
+  },
+};
 
 export function lessonHeaders() {
   return {
     name: 'kubarium-lesson-headers',
     load: {
-      filter: { id: /\.md\?header$/ },
+      filter: { id: /\.md\?(?:header|terms)$/ },
       async handler(id) {
-        const path = id.replace('?header', '');
+        const [path, part] = id.split(/\?(?=\w+$)/);
         this.addWatchFile(path);
-        const [header = ''] = /^---[\s\S]*?\n---\r?\n/.exec(await readFile(path, 'utf8')) ?? [];
-        return `export default ${JSON.stringify(header)};`;
+        return `export default ${JSON.stringify(PARTS[part](await readFile(path, 'utf8')))};`;
       },
     },
   };

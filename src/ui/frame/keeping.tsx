@@ -26,6 +26,7 @@ import css from '../widgets/keeping.module.css';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
 import { download } from '../widgets/modal.tsx';
+import { useBookmark } from '../saved-work/bookmark.ts';
 import { OfflineCard } from '../saved-work/offline-choice.tsx';
 import { keepForOffline, useOffline } from '../saved-work/offline.ts';
 import { askToPersist, PersistenceCard, watchWork } from '../saved-work/persistence.tsx';
@@ -105,7 +106,13 @@ function ContinueCard(): ReactNode {
   const page = usePage();
   const run = useRun();
   const offer = useAutosave((state) => state.offer);
+  const lessonEpoch = useBookmark(({ epoch }) => epoch);
   if (offer === undefined) return null;
+  const resume = (): void => {
+    // A lesson's cluster comes back with its lesson.
+    if (typeof offer.recording === 'string' || offer.recording.epoch !== lessonEpoch) continueRun(page, offer);
+    else void import('../lessons/open-lesson.ts').then(({ openBookmark }) => openBookmark(page));
+  };
   return (
     <section className={css.card} aria-label="Continue your last run?">
       <h2 role="status">Continue your last run?</h2>
@@ -113,7 +120,7 @@ function ContinueCard(): ReactNode {
         <RunSummary saved={offer} />
       </p>
       <div className={css.buttons}>
-        <button type="button" className={MAIN} onClick={() => continueRun(page, offer)}>
+        <button type="button" className={MAIN} onClick={resume}>
           Continue
         </button>
         <button type="button" className={app.button} onClick={declineOffer}>

@@ -100,6 +100,9 @@ function followAddress(page: Page): void {
   });
 }
 
+const wasReloaded = (): boolean =>
+  performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
+
 async function openAddress(page: Page, previousUrl?: string): Promise<void> {
   try {
     const words = new URLSearchParams(location.hash.slice(1));
@@ -128,7 +131,10 @@ async function openAddress(page: Page, previousUrl?: string): Promise<void> {
     const options = optionsFromUrl(location.hash, page.hasGateway);
     if (words.has('tour')) {
       if (words.get('tour') !== 'architecture') throw new Error(`tour must be architecture: got ${words.get('tour')}`);
-      return await (await import('../tour/tour.ts')).openTour(page, options);
+      const { useBookmark } = await import('../saved-work/bookmark.ts');
+      // A link always starts at the first stop, because a teacher may be presenting it.
+      const stop = previousUrl === undefined && wasReloaded() ? useBookmark.getState().tourStop : undefined;
+      return await (await import('../tour/tour.ts')).openTour(page, options, stop);
     }
     const name = words.size === 0 ? OPENING.name : words.get('example');
     const example = name === null ? undefined : exampleNamed(name);

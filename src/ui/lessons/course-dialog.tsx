@@ -13,6 +13,11 @@ import css from './dialogs.module.css';
 import { readDraft } from './draft.ts';
 import { FileButton } from './file-button.tsx';
 import type * as Opener from './open-lesson.ts';
+import { TOUR } from '../examples/tour-command.ts';
+import { TOUR_ID, TOUR_TITLE, useBookmark, useIsReturning } from '../saved-work/bookmark.ts';
+import { nextStep } from './next-step.ts';
+import { NextStepButton } from './next-step-button.tsx';
+import { matchesSearch, searchCourse } from './search.ts';
 import { progressText, useProgress } from '../saved-work/progress.ts';
 
 const UNSAVED = "This browser can't save your progress, so download it.";
@@ -25,21 +30,23 @@ const EXAM_SUMMARIES: Readonly<Record<ExamName, string>> = {
   cka: 'Timed tasks for cluster administrators, with a score and a review.',
 };
 
+type Listed = Pick<Entry, 'name' | 'kind' | 'part' | 'title' | 'summary' | 'minutes'>;
+
+const TOUR_ENTRY: Listed = {
+  name: TOUR_ID,
+  kind: 'lesson',
+  part: COURSE[0]?.part ?? '',
+  title: TOUR_TITLE,
+  summary: 'Start here. Follow one Deployment through every component, then watch machines fail.',
+  minutes: 10,
+};
+
 /** `shown`: the learner has reached the end with "Show me". */
 type Mark = 'done' | 'shown' | undefined;
 
 const forgetOpened = (): void => useProgress.setState({ opened: undefined });
 
-const partOf = ({ kind, part }: Entry): string => (kind === 'exercise' ? EXERCISES : part || 'Lessons');
-
-/** What an exercise teaches would give its cause away. */
-function matches({ name, title, summary, part, kind, learned }: Entry, search: string): boolean {
-  const text = [name, title, summary, part, kind === 'lesson' ? learned : ''].join(' ').toLowerCase();
-  return search
-    .toLowerCase()
-    .split(' ')
-    .every((word) => text.includes(word));
-}
+const partOf = ({ kind, part }: Listed): string => (kind === 'exercise' ? EXERCISES : part || 'Lessons');
 
 /** The list of lessons and exercises. */
 export function CourseDialog(): ReactNode {
@@ -48,16 +55,18 @@ export function CourseDialog(): ReactNode {
   const { lessons, isUnsaved, opened } = useProgress();
   const isAtRisk = usePersistence((state) => state.isAtRisk) && lessons.length > 0;
   useEffect(() => forgetOpened, []);
-  const markOf = ({ name }: Entry): Mark => {
+  const markOf = ({ name }: Listed): Mark => {
     const own = lessons.filter(({ lesson }) => presentName(lesson) === name);
     return own.some(({ isDone }) => isDone) ? 'done' : own.some(({ isShown }) => isShown) ? 'shown' : undefined;
   };
   const [search, setSearch] = useState('');
   const list = useRef<HTMLDivElement>(null);
-  const found = COURSE.filter((entry) => matches(entry, search));
-  const exams = EXAM_NAMES.filter((name) => `${name} practice exams`.includes(search.trim().toLowerCase()));
+  const findsTour = matchesSearch(`${TOUR_ENTRY.title} ${TOUR_ENTRY.summary}`, search);
+  const found = [...(findsTour ? [TOUR_ENTRY] : []), ...searchCourse(search)];
+  const exams = EXAM_NAMES.filter((name) => matchesSearch(`${name} practice exams`, search));
   const parts = [...new Set([...found.map(partOf), ...exams.map(() => EXAMS)])];
-  const next = COURSE.find((entry) => markOf(entry) === undefined);
+  const next = nextStep(lessons, useBookmark());
+  const isReturning = useIsReturning();
   const start = (how: (opener: typeof Opener) => Promise<void>): void => {
     import('./open-lesson.ts').then(how, () =>
       complain(run, 'The lessons could not be loaded. Reload the page when you are online.'),
@@ -109,7 +118,12 @@ export function CourseDialog(): ReactNode {
                 .filter((entry) => partOf(entry) === part)
                 .map((entry) => (
                   <li key={entry.name}>
-                    <Row entry={entry} mark={markOf(entry)} isNext={entry === next} open={open} />
+                    <Row
+                      entry={entry}
+                      mark={markOf(entry)}
+                      isNext={entry.name === next}
+                      open={() => (entry === TOUR_ENTRY ? TOUR.act({ page, run }) : open({ name: entry.name }))}
+                    />
                   </li>
                 ))}
             </ol>
@@ -118,6 +132,7 @@ export function CourseDialog(): ReactNode {
       </div>
       <div className={`${app.row} ${css.tools}`}>
         <small>For students:</small>
+        {isReturning && next !== undefined && <NextStepButton className={`${app.button} ${app.main}`} />}
         <DialogButton dialog="homework">My homework</DialogButton>
         <button
           type="button"
@@ -189,21 +204,21 @@ function ExamRow({ name }: { readonly name: ExamName }): ReactNode {
 }
 
 interface RowProps {
-  readonly entry: Entry;
+  readonly entry: Listed;
   readonly mark: Mark;
-  /** It is the first one that is not done. */
+  /** It is the student's next step on the path. */
   readonly isNext: boolean;
-  readonly open: (source: Source) => void;
+  readonly open: () => void;
 }
 
 function Row({ entry, mark, isNext, open }: RowProps): ReactNode {
   const isDone = mark === 'done';
   const { name, kind, title, summary, minutes } = entry;
-  const number = COURSE.filter((other) => other.kind === kind).indexOf(entry) + 1;
+  const number = COURSE.filter((other) => other.kind === kind).findIndex((other) => other.name === name) + 1;
   return (
-    <button type="button" data-lesson={name} aria-current={isNext ? 'step' : undefined} onClick={() => open({ name })}>
+    <button type="button" data-lesson={name} aria-current={isNext ? 'step' : undefined} onClick={open}>
       <span className={css.number} data-done={isDone || undefined}>
-        {isDone ? <Icon name="check" /> : number}
+        {isDone ? <Icon name="check" /> : entry === TOUR_ENTRY ? <Icon name="play" /> : number}
         {isDone && <span className="visually-hidden">Done:</span>}
       </span>{' '}
       <b>{title}</b> <small>{mark === 'shown' ? 'shown' : `${minutes} min`}</small>{' '}

@@ -4,6 +4,7 @@ import { lessonTextFor } from '../../course/kubernetes-version.ts';
 import { parseLesson } from '../../course/parse.ts';
 import { must } from '../../lib/assert.ts';
 import type { Recording } from '../../sim/session.ts';
+import { useBookmark } from '../saved-work/bookmark.ts';
 import { useProgress } from '../saved-work/progress.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { messageOf } from '../session/messages.ts';
@@ -14,7 +15,7 @@ import { BUILDER, fragmentOf, sourceOf, type Source } from './address.ts';
 import { entryNamed, presentName, SURPRISE, surpriseOf, surpriseSeed } from './catalogue.ts';
 import { readDraft } from './draft.ts';
 import type { Opening } from './lesson-run.ts';
-import { keptPlace, NO_HELP, type Place } from './place.ts';
+import { bookmarkedPlace, keptPlace, NO_HELP, type Place } from './place.ts';
 import { Player } from './player.ts';
 
 const MAX_SHOWN_MISTAKES = 3;
@@ -26,17 +27,29 @@ interface Choices extends Partial<Pick<Opening, 'seed' | 'placement'>> {
 }
 
 /** Starts a lesson in place of the page's run. A lesson that cannot start leaves the run alone, and the list of lessons says why. */
-export async function openLesson(page: Page, source: Source, seed?: number): Promise<void> {
+export async function openLesson(
+  page: Page,
+  source: Source,
+  seed?: number,
+  findPlace?: typeof keptPlace,
+): Promise<void> {
   const options = page.state.getState().run?.options;
   const placement = options?.fixed === true ? options.placement : undefined;
   try {
     const opening = await load(source, { placement, ...(seed === undefined ? {} : { seed }) });
-    new Player(page, opening);
+    const kept = findPlace && keptLesson(opening, findPlace);
+    new Player(page, kept?.opening ?? opening, kept && { ...kept.place, note: CONTINUED });
     const words = [fragmentOf(source), seed !== undefined && `seed=${seed}`, placement && `placement=${placement}`];
     history.replaceState(null, '', `#${words.filter(Boolean).join('&')}`);
   } catch (error) {
     showList(page, messageOf(error));
   }
+}
+
+/** Reopens the lesson that the student worked on last, at their step. */
+export function openBookmark(page: Page): Promise<void> {
+  const { name = '', seed } = useBookmark.getState();
+  return openLesson(page, { name }, seed, bookmarkedPlace);
 }
 
 export const openBuilder = (page: Page): Promise<void> => openLesson(page, { name: BUILDER });
@@ -84,10 +97,13 @@ export async function resumeLesson(page: Page, hash: string, recording: Recordin
 }
 
 /** This tab's place in a lesson, with the lesson on the Kubernetes version that the student began it on. */
-export function keptLesson(opening: Opening): { readonly opening: Opening; readonly place: Place } | undefined {
+export function keptLesson(
+  opening: Opening,
+  findPlace = keptPlace,
+): { readonly opening: Opening; readonly place: Place } | undefined {
   for (const version of MINOR_VERSIONS) {
     const text = opening.name === undefined ? opening.text : lessonTextFor(opening.text, version);
-    const place = keptPlace({ ...opening, text });
+    const place = findPlace({ ...opening, text });
     if (place !== undefined && parseTopology(place.recording.topology).version === version)
       return { opening: { ...opening, text, lesson: must(parseLesson(text).lesson) }, place };
   }

@@ -1,4 +1,4 @@
-// The learner's place in the open lesson. It outlasts a reload of its tab. fixtures/place-1.json is an example.
+// The learner's place in the open lesson. It outlasts a reload, and in the course also the tab. fixtures/place-1.json is an example.
 import { parseRecording } from '../../recording/recording.ts';
 import type { DrillVerdict } from '../../course/drill-goal.ts';
 import { isVersionOf, lessonHash, type Work } from '../../course/homework/hand-in.ts';
@@ -6,10 +6,14 @@ import type { Start } from '../../course/judge.ts';
 import type { Guess } from '../../course/lesson.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';
-import { storageName } from '../base/remembered.ts';
+import { recall, remember, storageName } from '../base/remembered.ts';
+import { setBookmark, useBookmark } from '../saved-work/bookmark.ts';
 
 const FORMAT = 'kubarium-lesson-place/1';
 const KEY = storageName('kubarium.lesson');
+const BOOKMARKED_KEY = 'lesson-place-1';
+/** A longer place could fill localStorage, which the progress needs more. */
+const MAX_BOOKMARKED_LENGTH = 500_000;
 
 /** By the name of the prediction. Null: the learner has skipped the question. */
 export type Guesses = ReadonlyMap<string, Guess | null>;
@@ -46,6 +50,9 @@ export interface Owner {
   readonly text: string;
   readonly seed: number;
   readonly isShared?: boolean;
+  readonly name?: string | undefined;
+  readonly isSurprise?: boolean;
+  readonly homework?: object;
 }
 
 export function placeText({ text, seed }: Owner, place: Place): string {
@@ -108,6 +115,7 @@ const isText = (value: unknown): boolean => typeof value === 'string';
 /** Undefined: forgets the place. Without storage, a reload starts the lesson again. */
 export function keepPlace(owner: Owner, place: Place | undefined): void {
   if (owner.isShared === true) return;
+  bookmarkPlace(owner, place);
   try {
     sessionStorage.removeItem(KEY);
     if (place !== undefined) sessionStorage.setItem(KEY, placeText(owner, place));
@@ -115,6 +123,21 @@ export function keepPlace(owner: Owner, place: Place | undefined): void {
     // The lesson works without it.
   }
 }
+
+/** Homework has its own storage, and a bookmark would give away a surprise's name. */
+function bookmarkPlace(owner: Owner, place: Place | undefined): void {
+  const { name, seed, isSurprise, homework } = owner;
+  if (name === undefined || isSurprise === true || homework !== undefined) return;
+  if (place === undefined) {
+    if (useBookmark.getState().name === name) setBookmark({ epoch: undefined });
+    return;
+  }
+  const text = placeText(owner, { ...place, lab: undefined });
+  if (text.length <= MAX_BOOKMARKED_LENGTH) remember(BOOKMARKED_KEY, text);
+  setBookmark({ name, seed, epoch: recall(BOOKMARKED_KEY) === text ? place.recording.epoch : undefined });
+}
+
+export const bookmarkedPlace = (owner: Owner): Place | undefined => parsePlace(owner, recall(BOOKMARKED_KEY) ?? '');
 
 export function keptPlace(owner: Owner): Place | undefined {
   try {

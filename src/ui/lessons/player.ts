@@ -457,6 +457,8 @@ export class Player {
     if (key === before.key && !needsPace) return;
     const parts = partsUpTo(opening.lesson, position);
     this.#arranged = { ...before, key, isHolding, parts: parts.length };
+    // A phone may discard the tab without a pagehide event.
+    if (opening.homework === undefined) this.keepPlace();
     // The status reports the speed of a skip only after a moment.
     const isFast = shown.run.state.getState().skipping || shown.run.trace.getState().live.status.speed > 1;
     const slows = before.key === '' ? needsPace : isFast && isDone;

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { isObject } from '../../lib/json.ts';
 import { recall, remember } from '../base/remembered.ts';
-import { addProgress } from './progress.ts';
+import { addProgress, useProgress } from './progress.ts';
 
 const KEY = 'bookmark-1';
 
@@ -13,18 +13,26 @@ export const TOUR_TITLE = 'Tour: the architecture in ten minutes';
 export interface Bookmark {
   /** `TOUR_ID`, or the bundled lesson that the student opened last. */
   readonly name?: string;
+  /** The lesson's seed. */
+  readonly seed?: number;
+  /** The epoch of the lesson's run, by which we recognize its autosave. Undefined once the student has left the lesson. */
+  readonly epoch?: number | undefined;
   /** The index of the stop at which the student left an unfinished tour. */
   readonly tourStop?: number | undefined;
 }
+
+const isWhole = (value: unknown): value is number => typeof value === 'number' && Number.isInteger(value) && value >= 0;
 
 /** Ignores invalid parts. */
 export function parseBookmark(text: string | undefined): Bookmark {
   try {
     const value: unknown = JSON.parse(text ?? '{}');
-    const { name, tourStop } = isObject(value) ? value : {};
+    const { name, seed, epoch, tourStop } = isObject(value) ? value : {};
     return {
       ...(typeof name === 'string' && { name }),
-      ...(typeof tourStop === 'number' && Number.isInteger(tourStop) && tourStop > 0 && { tourStop }),
+      ...(isWhole(seed) && { seed }),
+      ...(isWhole(epoch) && { epoch }),
+      ...(isWhole(tourStop) && { tourStop }),
     };
   } catch {
     // Without a bookmark, the path continues after the last finished lesson.
@@ -34,13 +42,19 @@ export function parseBookmark(text: string | undefined): Bookmark {
 
 export const useBookmark = create<Bookmark>()(() => parseBookmark(recall(KEY)));
 
+export function useIsReturning(): boolean {
+  const hasProgress = useProgress(({ lessons }) => lessons.length > 0);
+  return useBookmark(({ name }) => name !== undefined) || hasProgress;
+}
+
+/** It reads the storage again, because another tab may have moved the bookmark. */
 export function setBookmark(change: Bookmark): void {
-  useBookmark.setState(change);
+  useBookmark.setState({ ...parseBookmark(recall(KEY)), ...change });
   remember(KEY, JSON.stringify(useBookmark.getState()));
 }
 
 /** Records the stop that the tour is showing. Reaching the last one completes the tour. */
 export function recordTourStop(stop: number, isLast: boolean): void {
-  setBookmark({ name: TOUR_ID, tourStop: isLast || stop === 0 ? undefined : stop });
+  setBookmark({ name: TOUR_ID, epoch: undefined, tourStop: isLast || stop === 0 ? undefined : stop });
   if (isLast) addProgress({ lesson: TOUR_ID, title: TOUR_TITLE, isDone: true, answers: [] });
 }
