@@ -9,6 +9,13 @@ export function useIsFirstScreen(): boolean {
   return useIsOpening() && isUntouched;
 }
 
+/** The user has tried a fault, so the page owes them the answer to its question. A cutaway needs the room. */
+export function useHasTriedOpening(): boolean {
+  const invites = useInvites();
+  const isInside = useView((view) => view.inside !== undefined);
+  return useIsOpening() && !invites && !isInside;
+}
+
 /** The page asks whether the visitors will notice a fault, so nothing may predict the answer until the user has tried one. */
 export function useInvites(): boolean {
   const hasTried = useTrace(({ live }) => live.model.history.faults.items.length > 0);

@@ -1,9 +1,14 @@
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { SECOND, type Micros } from '../../sim/env.ts';
+import { useMemo, useState, type ReactNode } from 'react';
+import { SECOND } from '../../sim/env.ts';
 import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
 import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
-import { causeOf, restOf, sentences, type Headline } from '../../explain/headline/headline.ts';
+import { causeOf, restOf, sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
 import { BootProgress, Invitation, useShowsInvitation } from './invitation.tsx';
+import { useSpoken } from './use-spoken.ts';
+import { useHasTriedOpening } from '../examples/opening.ts';
+import { nextNotice } from '../session/skip.ts';
+import type { Run } from '../session/run.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
 import { ProveButton } from '../proof/prove-button.tsx';
@@ -16,6 +21,8 @@ import { useGuide, useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import css from './headline-bar.module.css';
 
+const OutcomeRow = late(async () => (await import('./outcome-row.tsx')).OutcomeRow);
+
 interface Props {
   /** It takes the bar while it renders something. */
   readonly children?: ReactNode;
@@ -27,10 +34,12 @@ interface Props {
 
 /** The large sentence under the map. */
 export function HeadlineBar({ children, canInvite = false, tools }: Props): ReactNode {
-  const { headline, now } = useHeadline();
+  const { headline, moment, read } = useHeadline();
+  const showsOutcome = useHasTriedOpening() && canInvite;
   const showsInvitation = useShowsInvitation(headline) && canInvite;
+  const isTouring = useView((view) => view.isTouring === true);
   const isFollowing = useView((view) => view.follow !== undefined);
-  const rest = sentences(restOf(headline, now), causeOf(headline));
+  const rest = sentences(restOf(headline, moment.now), causeOf(headline));
   const text = sentences(headline.says, rest);
   return (
     <>
@@ -44,17 +53,22 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
               <p title={text} className={headline.origin && css.long}>
                 <strong>{headline.says}</strong> {rest} {headline.topic === 'boot' && <BootProgress />}
               </p>
-              <Buttons headline={headline} />
+              <Buttons headline={headline} readHeadline={() => read().headline} />
             </>
           )}
           {tools}
         </div>
+        {showsOutcome && (
+          <Boundary part="The answer">
+            <OutcomeRow moment={moment} />
+          </Boundary>
+        )}
         {isFollowing && <PresentProblem />}
       </section>
       <ProofLayer />
       <Announcer
         id={`${headline.topic} ${headline.subject?.kind === 'request' ? '' : headline.subject && targetId(headline.subject)}`}
-        text={showsInvitation ? '' : text}
+        text={showsInvitation || isTouring ? '' : text}
       />
     </>
   );
@@ -92,7 +106,13 @@ function PresentProblem(): ReactNode {
 /** Ticks between two looks at a running cluster. There are about ten ticks per second. */
 const TICKS = 3;
 
-function useHeadline(): { readonly headline: Headline; readonly now: Micros } {
+interface Reading {
+  readonly headline: Headline;
+  readonly moment: Moment;
+}
+
+/** `read` gives the current headline without waiting for the next render. */
+function useHeadline(): Reading & { readonly read: () => Reading } {
   const { trace, options } = useRun();
   const tick = useTrace(({ ticks, status }) =>
     stepOf(status, SECOND / 2, status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`),
@@ -104,22 +124,48 @@ function useHeadline(): { readonly headline: Headline; readonly now: Micros } {
   const epoch = options.recording?.epoch ?? options.epoch;
   return useMemo(() => {
     void tick;
-    const { model, status } = trace.getState();
-    const { world, history } = model;
-    const moment = {
-      world,
-      history,
-      now: status.now,
-      epoch,
-      fresh: freshAt(status.running ? status.speed : 1),
-      hidesDiagnosis: veil === 'exercise',
+    const read = (): Reading => {
+      const { model, status } = trace.getState();
+      const { world, history } = model;
+      const moment = {
+        world,
+        history,
+        now: status.now,
+        epoch,
+        fresh: freshAt(status.running ? status.speed : 1),
+        hidesDiagnosis: veil === 'exercise',
+      };
+      const headline = explained === undefined ? headlineOf(moment) : headlineOfTarget(moment, explained);
+      return { headline: veiled(headline, moment, veil), moment };
     };
-    const headline = explained === undefined ? headlineOf(moment) : headlineOfTarget(moment, explained);
-    return { headline: veiled(headline, moment, veil), now: status.now };
+    return { ...read(), read };
   }, [trace, tick, epoch, explained, veil]);
 }
 
-function Buttons({ headline: { subject, next, waits, bad, image } }: { readonly headline: Headline }): ReactNode {
+/** A skip stops at every notice. During a countdown, this goes on past those that leave the status line as it was. */
+async function skipWait(
+  { playhead, trace }: Run,
+  { next, says }: Headline,
+  readHeadline: () => Headline,
+): Promise<void> {
+  const until = next && next.at + next.margin;
+  for (;;) {
+    const from = trace.getState().status.now;
+    if (!(await playhead.skip(until)) || until === undefined) return;
+    const { now } = trace.getState().status;
+    if (now <= from || now >= until || nextNotice(trace, from, until) === undefined) return;
+    const current = readHeadline();
+    if (current.says !== says || current.next?.text !== next?.text) return;
+  }
+}
+
+interface ButtonsProps {
+  readonly headline: Headline;
+  readonly readHeadline: () => Headline;
+}
+
+function Buttons({ headline, readHeadline }: ButtonsProps): ReactNode {
+  const { subject, next, waits, bad, image } = headline;
   const run = useRun();
   const { view, playhead } = run;
   const skipping = useRunState((state) => state.skipping);
@@ -155,7 +201,7 @@ function Buttons({ headline: { subject, next, waits, bad, image } }: { readonly 
           onBlur={() => setFocused(false)}
           onClick={() => {
             if (skipping) void playhead.stopSkip();
-            else if (canSkip) void playhead.skip(next && next.at + next.margin);
+            else if (canSkip) void skipWait(run, headline, readHeadline);
           }}
         >
           {skipping ? 'Stop skipping' : 'Skip the wait'}
@@ -165,20 +211,8 @@ function Buttons({ headline: { subject, next, waits, bad, image } }: { readonly 
   );
 }
 
-/** Milliseconds for which a headline must stay before screen readers hear it. */
-const SETTLE = 1_000;
-
-/** Speaks once for each `id`, so a countdown does not interrupt every second. */
 function Announcer({ id, text }: { readonly id: string; readonly text: string }): ReactNode {
-  const [spoken, setSpoken] = useState('');
-  const newest = useRef(text);
-  useEffect(() => {
-    newest.current = text;
-  }, [text]);
-  useEffect(() => {
-    const timer = setTimeout(() => setSpoken(newest.current), SETTLE);
-    return () => clearTimeout(timer);
-  }, [id]);
+  const spoken = useSpoken(id, text);
   return (
     <div className="visually-hidden" aria-live="polite" aria-atomic="true" data-story-spoken>
       {spoken}

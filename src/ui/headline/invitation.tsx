@@ -6,12 +6,16 @@ import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { useInvites, useIsFirstScreen } from '../examples/opening.ts';
 import { BUILD } from '../examples/build-command.ts';
-import { TOUR } from '../examples/tour-command.ts';
+import { useIsReturning } from '../saved-work/bookmark.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
+import { TAKE_TOUR } from '../examples/tour-command.ts';
 import { nodeMachines } from '../session/node-machines.ts';
 import { useRun, useRunState, useView } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import css from './headline-bar.module.css';
+
+const NextStepButton = late(async () => (await import('../lessons/next-step-button.tsx')).NextStepButton);
 
 /** headline-bar.module.css marks this machine. */
 const INVITED = 'worker-2';
@@ -28,9 +32,8 @@ export function useShowsInvitation(headline: Headline): boolean {
 
 /** The first thing that a newcomer is asked to do. */
 export function Invitation(): ReactNode {
-  const set = useView((view) => view.set);
   const isReady = useView((view) => view.example?.isReady === true);
-  const isFirstScreen = useIsFirstScreen();
+  const isReturning = useIsReturning();
   const isPhone = useIsPhone();
   useEffect(() => {
     document.documentElement.toggleAttribute('data-invites', isReady);
@@ -44,6 +47,10 @@ export function Invitation(): ReactNode {
             This cluster serves a shop.{' '}
             <b>{isPhone ? `Tap ${INVITED}, then Power off.` : `Drag Power off onto ${INVITED}.`}</b> Will the visitors
             notice?
+            <span className={css.keys}>
+              {' '}
+              With the keyboard, press O for Power off, Down Arrow until you reach {INVITED}, and then Enter.
+            </span>
           </>
         ) : (
           <>
@@ -51,14 +58,33 @@ export function Invitation(): ReactNode {
           </>
         )}
       </p>
-      <CommandButton command={{ ...TOUR, label: 'Take the tour' }} />
-      <CommandButton command={BUILD} />
+      <PathButtons isDue={isReturning} />
+    </section>
+  );
+}
+
+/** The next step on the path, and the ways to leave it. `isDue` makes that step the main button. */
+export function PathButtons({ isDue }: { readonly isDue: boolean }): ReactNode {
+  const set = useView((view) => view.set);
+  const isFirstScreen = useIsFirstScreen();
+  const isReturning = useIsReturning();
+  const className = isDue ? css.main : undefined;
+  return (
+    <>
+      {isReturning ? (
+        <Boundary part="The course">
+          <NextStepButton className={className} />
+        </Boundary>
+      ) : (
+        <CommandButton className={className} command={TAKE_TOUR} />
+      )}
+      <CommandButton className={isDue ? css.quiet : undefined} command={BUILD} />
       {!isFirstScreen && (
         <button type="button" aria-label="Close the invitation" onClick={() => set({ example: undefined })}>
           <Icon name="close" />
         </button>
       )}
-    </section>
+    </>
   );
 }
 

@@ -1,0 +1,28 @@
+import { useMemo, type ReactNode } from 'react';
+import { outcomeOfFaults } from '../../explain/faults/outcome.ts';
+import { sentences, type Moment } from '../../explain/headline/headline.ts';
+import css from './headline-bar.module.css';
+import { PathButtons } from './invitation.tsx';
+import { useSpoken } from './use-spoken.ts';
+
+/** Keeps the opening's question in view after the first fault, and then answers it. */
+export function OutcomeRow({ moment }: { readonly moment: Moment }): ReactNode {
+  const outcome = useMemo(() => outcomeOfFaults(moment), [moment]);
+  const stage = outcome === undefined ? 'question' : outcome.awaitsEviction ? 'interim' : 'answer';
+  const directions = stage === 'answer' && 'For your next step, press F6 until you reach the status line.';
+  const spoken = useSpoken(outcome?.id ?? '', sentences(outcome?.answer, outcome?.explanation, directions));
+  return (
+    <>
+      <section className={`${css.headline} ${css.outcome}`} aria-label="outcome" data-outcome={stage}>
+        <p>
+          <strong>{outcome?.answer ?? 'Will the visitors notice?'}</strong>{' '}
+          <span>{outcome?.explanation ?? 'Watch their requests on the map.'}</span>
+        </p>
+        <PathButtons isDue={stage === 'answer'} />
+      </section>
+      <div className="visually-hidden" aria-live="polite" aria-atomic="true" data-outcome-spoken>
+        {spoken}
+      </div>
+    </>
+  );
+}
