@@ -69,6 +69,7 @@ function sendStep(command: CommandChain, exchange: Exchange, writes: number): Fo
     key: 'send',
     at: sent.at,
     part: 'kubectl',
+    did: 'sent the request',
     says: `${clientOf(command)} sends ${request}${arrived === undefined ? '' : which}${where}.`,
     actors: [{ host: hostOf(sent.from) }],
     lines: [hostsAlong(exchange)],
@@ -97,6 +98,7 @@ function serverSteps(
   const step = {
     key: 'server',
     part: 'API server',
+    did: write === undefined ? responseText(answer?.label?.status) : 'checked the change',
     at: arrived?.arrives ?? sent.at,
     actors: [{ host, program: 'kube-apiserver' }],
   } as const;
@@ -150,6 +152,7 @@ function serverSteps(
         lines: [],
         bad: true,
         says: stuck,
+        did: isWriteRequest(sent) ? 'hasn’t committed it' : 'returned no data',
       },
     ];
   }
@@ -169,6 +172,12 @@ function serverSteps(
   return [{ ...step, lines, says: `${server} ${asks}: a read changes nothing.` }];
 }
 
+function responseText(status: number | undefined): string {
+  if (status === undefined) return 'got the request';
+  if (status >= 500) return `failed with ${status}`;
+  return status >= 400 ? `rejected it (${status})` : 'responded';
+}
+
 function changesText(verdicts: readonly AdmissionNote[]): string {
   const mutators = new Set(
     verdicts.filter(({ verdict }) => verdict === 'changed').map((note) => admissionSourceText(note)),
@@ -186,6 +195,7 @@ function commitStep(write: Write): FollowStep {
     key: 'etcd',
     at,
     part: 'etcd',
+    did: 'stored the change',
     says: `etcd commits because ${majority}: ${resultOf(write)}.`,
     actors: durableOn.map((host) => ({ host, program: 'etcd' })),
     lines: durableOn.flatMap((host) => (leader === undefined || host === leader ? [] : [[leader, host]])),

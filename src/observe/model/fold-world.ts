@@ -6,6 +6,7 @@ import { foldRaft } from './fold-raft.ts';
 import { foldDial, foldLoad, foldVisit } from './fold-traffic.ts';
 import { putProcess, putSandbox, residentsOf } from './residents.ts';
 import { hasManifest, isUnconfigured } from './setup-files.ts';
+import { foldUplink } from './uplinks.ts';
 import {
   hostOf,
   type ContainerState,
@@ -100,6 +101,7 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
       return 'tables';
     case 'connection':
     case 'drop':
+      foldUplink(world, event);
       return foldDial(world, event) ? 'traffic' : undefined;
     case 'load':
       foldLoad(world.loads, event);

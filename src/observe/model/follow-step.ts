@@ -54,6 +54,8 @@ export interface FollowStep extends Highlight {
   readonly at: Micros;
   readonly part: Part;
   readonly says: string;
+  /** A few words for the map's trail, such as `chose worker-1`. Steps without them stay off the trail. */
+  readonly did?: string | undefined;
   /** The same step in its component's cutaway. */
   readonly inside?: Inside | undefined;
   /** The API server has refused the request, so nothing has changed for certain. */

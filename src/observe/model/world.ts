@@ -59,8 +59,19 @@ export interface World extends Store {
   dials: readonly Dial[];
   /** The last connection from each revision of an application to each address. */
   calls: Map<string, Dial>;
+  /** Read them with `uplinkOf`. */
+  uplinks: Map<string, Uplink>;
   /** The last measurement of metrics-server, and the time at which it is out of date. */
   usage?: { readonly nodes: Readonly<Record<string, NodeUsage>>; readonly until: Micros };
+}
+
+/** The server that a component last connected to, or tried to. */
+export interface Uplink {
+  readonly server: string;
+  /** The client's PID, which changes when it restarts. */
+  readonly pid: number;
+  /** Oldest first. A client that knows several servers can be connected to one while it retries another. */
+  readonly open: readonly { readonly id: string; readonly server: string }[];
 }
 
 export interface Names {
@@ -280,6 +291,7 @@ export function createWorld(): World {
     visits: new Map(),
     dials: [],
     calls: new Map(),
+    uplinks: new Map(),
   };
 }
 
@@ -310,6 +322,7 @@ export function copyWorld(world: World): World {
     helmOperations: new Map(world.helmOperations),
     visits: new Map(world.visits),
     calls: new Map(world.calls),
+    uplinks: new Map(world.uplinks),
   };
 }
 

@@ -5,6 +5,7 @@ import { MAX_RECORDS, type CommandChain, type Write } from '../../observe/model/
 import { parseObject, partsOfKey } from '../../observe/store/stored.ts';
 import { uidOf, type Observed } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { isDecision } from '../../explain/why.ts';
 import { objectText, type FollowStep } from '../../observe/model/follow-step.ts';
 import { recordSubject } from '../../observe/model/cutaways.ts';
@@ -15,6 +16,8 @@ import { watchArrows, writeArrows } from './hand-offs.ts';
 const REPEATS = ['Endpoints', 'ControllerRevision'];
 /** The pod's own steps tell what these do. */
 const NO_CONTROLLERS = ['kubelet', 'scheduler'];
+
+const PAST_TENSE: Readonly<Record<string, string>> = { creates: 'created', deletes: 'deleted' };
 
 /** One step for all writes that a controller did in the same way. `pods`: the uids of the pods that the chain follows. */
 export function controllerSteps(
@@ -59,6 +62,7 @@ export function controllerSteps(
         key,
         at: write.at,
         part: 'controller',
+        did: `${PAST_TENSE[verbOf(write)] ?? 'updated'} ${others > 0 && command.writes.length >= MAX_RECORDS ? `${others + 1}+ ${kind}s` : counted(others + 1, kind)}`,
         actors: [actor],
         arrows: [...watch, ...writeArrows(command, actor, write)],
         inside: pass && { view: 'controllers', subject: recordSubject(pass) },

@@ -16,6 +16,7 @@ export type Chain =
 export function chainOfCommand(
   { world, history, journal }: Pick<Model, 'world' | 'history' | 'journal'>,
   id: string | undefined,
+  choosePod = startedPod,
 ): Chain {
   if (id === undefined)
     return { steps: [], reason: 'You have not run a command yet. Type one in the terminal, then follow it.' };
@@ -25,7 +26,7 @@ export function chainOfCommand(
       steps: [],
       reason: 'This command’s history is no longer stored. Run it again to follow it.',
     };
-  const [started, stopped] = [startedPod(command), stoppedPod(command)];
+  const [started, stopped] = [choosePod(command), stoppedPod(command)];
   const steps = [
     ...requestSteps(command),
     ...controllerSteps(

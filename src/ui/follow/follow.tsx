@@ -1,7 +1,7 @@
 import { Suspense, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useIsUntouched, useRun, useTrace, useView } from '../session/use-run.ts';
-import { useVeil } from '../stores/guide.ts';
+import { useHidesCluster, useVeil } from '../stores/guide.ts';
 import type { Layout } from '../stores/map-layout.ts';
 import type { Followed } from '../stores/view-store.ts';
 import { JOURNEYS, startFollowing, stopFollowing } from './open.ts';
@@ -23,6 +23,7 @@ export function FollowButton({ kind }: Pick<Followed, 'kind'>): ReactNode {
   const hasTraffic = useTrace(({ live: { model } }) => model.world.visits.size + model.world.calls.size > 0);
   const following = useView((state) => state.follow?.kind === kind);
   const isVeiled = useVeil() !== undefined;
+  if (useHidesCluster()) return null;
   if ((kind === 'command' ? isUntouched : isVeiled || !hasTraffic) && !following) return null;
   return (
     <button
@@ -41,6 +42,7 @@ export function FollowButton({ kind }: Pick<Followed, 'kind'>): ReactNode {
 /** The steps, while the user follows a command or a request. */
 export function FollowSteps(): ReactNode {
   const followed = useView((view) => view.follow);
+  if (useHidesCluster()) return null;
   return (
     followed && (
       <Boundary part="The list of steps">

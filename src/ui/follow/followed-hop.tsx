@@ -162,7 +162,7 @@ function withRoutes(scene: HTMLElement, layout: Layout, measured: Measured): Dra
     if (label === undefined || path.length < 2) return { path, failed };
     const text = failed ? `${label} ✗` : label;
     const size = { width: text.length * CHARACTER_WIDTH + 8, height: 14 };
-    // In the table, an arrow passes etcd's row on its way to an API server. A label there would seem to be about etcd.
+    // In the table, an arrow passes other rows on its way to an API server. A label there would seem to be about them.
     const lower = from.y > to.y ? from : to;
     const middle = pointAlong([path], pathLength(path) / 2) ?? lower;
     const near = middle.x < layout.nodes.x ? { x: lower.x, y: lower.y + lower.height } : middle;

@@ -1,6 +1,6 @@
 // The way of one pod that a command started, and of one that it stopped.
 import type { TraceNote } from '../../sim/trace.ts';
-import type { CommandChain, Note } from '../../observe/model/command-chains.ts';
+import { MAX_RECORDS, type CommandChain, type Note } from '../../observe/model/command-chains.ts';
 import { hostOf } from '../../observe/model/world.ts';
 import { uidOf } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
@@ -26,6 +26,11 @@ export function startedPod(command: CommandChain): string | undefined {
   const sandboxes = notesOf(command, 'pod.sandbox').filter(({ note }) => note.state === 'ready');
   const running = notesOf(command, 'container').find(({ note }) => note.state === 'running');
   return (running ?? sandboxes[0] ?? scheduled.find(({ note }) => note.node !== undefined) ?? scheduled[0])?.note.uid;
+}
+
+/** Unlike `startedPod`, this stays the same while the command's other Pods start. */
+export function firstScheduledPod(command: CommandChain): string | undefined {
+  return notesOf(command, 'schedule')[0]?.note.uid ?? startedPod(command);
 }
 
 export function stoppedPod(command: CommandChain): string | undefined {
@@ -107,15 +112,23 @@ function scheduleSteps(command: CommandChain, uid: string): FollowStep[] {
         at: found.at,
         arrows: watch,
         bad: true,
+        did: 'found no node',
         says: `The scheduler on ${host} finds no node for ${nameOf(pod)}: ${reason}.`,
       },
     ];
   }
   const binding = command.writes.find(({ cause }) => cause === found.cause);
+  const placed = new Set(notesOf(command, 'schedule').flatMap(({ note }) => (note.node ? note.uid : []))).size;
   const fit = verdicts.filter(({ rejectedBy }) => rejectedBy === undefined).length;
   const says = `The scheduler on ${host} watches the API server for Pods without a node, and binds ${nameOf(pod)} to ${node}, ${fit === 1 ? 'the only node that fits' : `the best of ${fit} nodes that fit`}.`;
   return [
-    { ...step, at: binding?.at ?? found.at, arrows: [...watch, ...writeArrows(command, scheduler, binding)], says },
+    {
+      ...step,
+      at: binding?.at ?? found.at,
+      arrows: [...watch, ...writeArrows(command, scheduler, binding)],
+      says,
+      did: placed > 1 ? `placed ${placed}${command.notes.length < MAX_RECORDS ? '' : '+'} Pods` : `chose ${node}`,
+    },
   ];
 }
 
@@ -124,7 +137,7 @@ function askSteps(
   command: CommandChain,
   { cause, at, note }: NoteOf<'container' | 'pod.sandbox'>,
   methods: readonly string[],
-  key: string,
+  key: 'start' | 'stop',
   does: string,
 ): FollowStep[] {
   const { node: host, uid: pod } = note;
@@ -139,6 +152,7 @@ function askSteps(
       key,
       at: call.at,
       part: 'kubelet',
+      did: key === 'start' ? 'starts a Pod' : 'stops a Pod',
       says: `The kubelet on ${host} ${watch.length > 0 ? 'watches the API server for its Pods, and ' : ''}${does}.`,
       actors,
       arrows: [...watch, { from: kubeletOn(host), to: runtimeOn(host), label: 'CRI' }],

@@ -1,4 +1,6 @@
 import type { ReactNode } from 'react';
+import { ADDONS } from '../../observe/selectors/installed-parts.ts';
+import { ComponentIcon, Icon } from '../base/icons.tsx';
 import type { ShownPod } from '../selectors/pod-status.ts';
 import { targetProps, type Marks } from './marks.ts';
 import { podProps, podTitle, type PodLook } from './pod-squares.tsx';
@@ -6,10 +8,21 @@ import css from './pods.module.css';
 
 const nameOf = ({ owner }: ShownPod): string => (owner === 'coredns' ? 'CoreDNS' : owner);
 const isWell = ({ shape }: ShownPod): boolean => shape === 'running' || shape === 'done';
-/** Those in trouble come first, and then DNS, which every application uses. */
-const rankOf = (pod: ShownPod): number => (isWell(pod) ? 2 : 0) + (pod.owner === 'coredns' ? 0 : 1);
-const widthOf = (pod: ShownPod): number => nameOf(pod).length * 6 + 18;
+const isFailing = ({ shape }: ShownPod): boolean => shape === 'crash' || shape === 'pull';
+const isNetwork = ({ owner }: ShownPod): boolean =>
+  ADDONS.some(({ part, name }) => part === 'pod-network' && name === owner);
+const widthOf = (pod: ShownPod): number => nameOf(pod).length * 6 + 32;
 const MORE = 24;
+
+/** Failing ones come first, and then DNS and the Pod network, which every application uses. */
+function rankOf(pod: ShownPod): number {
+  if (isFailing(pod)) return 0;
+  if (pod.owner === 'coredns') return 1;
+  if (isNetwork(pod)) return 2;
+  return isWell(pod) ? 4 : 3;
+}
+
+export const byImportance = (pods: readonly ShownPod[]): ShownPod[] => pods.toSorted((a, b) => rankOf(a) - rankOf(b));
 
 interface Props extends Marks {
   readonly pods: readonly ShownPod[];
@@ -21,7 +34,7 @@ interface Props extends Marks {
 
 /** The cluster's own Pods on a node, by name. */
 export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): ReactNode {
-  const sorted = pods.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const sorted = byImportance(pods);
   const widthUpTo = (count: number): number => sorted.slice(0, count).reduce((sum, pod) => sum + widthOf(pod), 0);
   const fitsAll = widthUpTo(sorted.length) <= room;
   const shown = sorted.filter((_, i) => fitsAll || widthUpTo(i + 1) <= room - MORE);
@@ -40,14 +53,27 @@ export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): 
           {...podProps(pod, host)}
           {...targetProps(`pod:${pod.uid}`, marks)}
         >
-          <span>{nameOf(pod)}</span>
+          <span>
+            <AddOnIcon pod={pod} />
+            <i>{nameOf(pod)}</i>
+          </span>
         </button>
       ))}
-      {folded.length > 0 && room >= MORE && (
-        <span className={css.more} title={`Add-ons: ${folded.map(nameOf).join(', ')}`}>
-          +{folded.length}
-        </span>
-      )}
+      {room >= MORE && <MoreAddOns pods={folded} />}
     </>
   );
+}
+
+export function MoreAddOns({ pods }: Pick<Props, 'pods'>): ReactNode {
+  if (pods.length === 0) return null;
+  return (
+    <span className={css.more} title={`Add-ons: ${pods.map(nameOf).join(', ')}`}>
+      +{pods.length}
+    </span>
+  );
+}
+
+function AddOnIcon({ pod }: { readonly pod: ShownPod }): ReactNode {
+  if (pod.owner === 'coredns') return <ComponentIcon program="coredns" />;
+  return isNetwork(pod) ? <ComponentIcon program="cni" /> : <Icon name="plug" />;
 }

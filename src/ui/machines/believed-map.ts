@@ -85,12 +85,14 @@ function believedMap(
     const pods = podsFor(machine.name);
     const node = nodeViewOf(world, stored, pods);
     // The API says nothing about a node's own processes.
-    const parts = { ...old.parts, containerd: RUNNING, 'kube-proxy': RUNNING, kubelet: RUNNING };
+    const kubelet = { ...RUNNING, connection: old.parts['kubelet']?.connection };
+    const parts = { ...old.parts, containerd: RUNNING, 'kube-proxy': RUNNING, kubelet };
     view.set(machine.name, {
       ...old,
       parts,
       state: 'on',
       trouble: undefined,
+      isSilent: false,
       node,
       pods,
       outdated: tags.get(machine.name),

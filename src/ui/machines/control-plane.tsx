@@ -1,25 +1,28 @@
 // The control plane as a table: a row for each component, and a column for each machine.
 import { memo, useMemo, type ReactNode } from 'react';
 import { reachOf, type Quorum } from '../../observe/diagnosis/reach.ts';
-import { Crown, Icon } from '../base/icons.tsx';
-import { etcdHosts, type Layout, type Place, type Row } from '../stores/map-layout.ts';
+import { ComponentIcon, Crown, Icon } from '../base/icons.tsx';
+import { useVeil } from '../stores/guide.ts';
+import { ADD_ON_ROW, etcdHosts, type Layout, type Place, type Row } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
-import { AddOns } from './add-ons.tsx';
+import { AddOns, byImportance, MoreAddOns } from './add-ons.tsx';
 import css from './control-plane.module.css';
+import { Heartbeat } from './heartbeat.tsx';
 import { partText, type MachineView, type MapView, type PartView } from './map-view.ts';
-import { boxStyle, machineProps, partProps, type Marks } from './marks.ts';
-import { FaultIcons, PART_NAMES } from './node-card.tsx';
+import { boxStyle, machineProps, partName, partProps, type Marks } from './marks.ts';
+import { FaultIcons } from './node-card.tsx';
 import type { PodLook } from './pod-squares.tsx';
 import { stable, useDerived } from './shown-map.ts';
+import { TrailNote } from './trail-note.tsx';
 import { VersionTag } from './version-tag.tsx';
 
-const ROWS: Readonly<Record<string, readonly [name: string, job: string]>> = {
-  'kube-apiserver': ['API server', 'the only way in'],
-  etcd: ['etcd', 'stores the state'],
-  'kube-controller-manager': ['Controller manager', 'keeps it as desired'],
-  'kube-scheduler': ['Scheduler', 'picks a node'],
-  'cloud-controller-manager': ['Cloud controller', 'manages the cloud'],
-  kubelet: ['kubelet', 'runs these parts'],
+const JOBS: Readonly<Record<string, string>> = {
+  etcd: 'stores the state',
+  'kube-apiserver': 'the only way in',
+  'kube-controller-manager': 'keeps desired state',
+  'kube-scheduler': 'picks a node',
+  'cloud-controller-manager': 'manages the cloud',
+  kubelet: 'runs these parts',
 };
 
 const LOW_ROW = 38;
@@ -40,10 +43,17 @@ export function RowLabels({ layout, view, selected }: { layout: Layout; view: Ma
           data-low={table.rowHeight < LOW_ROW || undefined}
           style={boxStyle({ ...table, y: y - table.rowHeight / 2, height: table.rowHeight })}
         >
-          <b translate={ROWS[program]?.[0] === program ? 'no' : undefined}>{ROWS[program]?.[0]}</b>
+          <b translate={partName(program) === program ? 'no' : undefined}>{partName(program)}</b>
           <Job program={program} machines={machines} selected={selected} quorum={quorum} />
         </div>
       ))}
+      <div
+        className={css.label}
+        data-low
+        style={boxStyle({ ...table, y: table.y + table.height - ADD_ON_ROW, height: ADD_ON_ROW })}
+      >
+        <b>Add-ons</b>
+      </div>
     </>
   );
 }
@@ -54,6 +64,7 @@ interface JobProps extends Pick<Row, 'program'>, Pick<Marks, 'selected'> {
 }
 
 function Job({ program, machines, selected, quorum: { together, members, needed } }: JobProps): ReactNode {
+  const isBuilding = useVeil() === 'symptoms';
   const lease = machines.map(({ parts }) => parts[program]?.lease).find(Boolean);
   if (lease) return <small data-lease>Lease expires in {lease.seconds} s</small>;
   if (program === 'etcd' && together < members && machines.some(({ isBare }) => !isBare))
@@ -64,7 +75,13 @@ function Job({ program, machines, selected, quorum: { together, members, needed 
     );
   const own = machines.find(({ machine }) => selected === `component:${machine.name}/${program}`);
   const part = own?.parts[program];
-  return part ? <small data-chosen>{partText(part)}</small> : <small>{ROWS[program]?.[1]}</small>;
+  // The builder asks which part does this job.
+  if (isBuilding && machines.every(({ parts }) => parts[program]?.state === 'missing')) return null;
+  return (
+    <TrailNote program={program} hosts={machines.map(({ machine }) => machine.name)}>
+      {part ? <small data-chosen>{partText(part)}</small> : <small>{JOBS[program]}</small>}
+    </TrailNote>
+  );
 }
 
 interface ColumnProps extends Marks {
@@ -84,6 +101,8 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
   const news = trouble ?? (node?.isFailing && !isBare ? 'NotReady' : hasStopped ? 'degraded' : undefined);
   const otherName = node && node.name !== host && `Node ${node.name}`;
   const remark = isBare ? 'Not in the cluster' : node?.isReady === false ? 'NotReady' : otherName;
+  // A machine that has a card lists its add-ons there.
+  const [addOn, ...otherAddOns] = layout.cards.has(host) ? [] : byImportance(view.pods);
   // The table has its own rows for the other programs.
   const opensNode = /^(machine:|pod:|component:.*\/(kubelet|containerd|kube-proxy)$)/.test(marks.selected);
   return (
@@ -109,10 +128,18 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
             data-leads={part.role === 'leader'}
             {...partProps(host, program, part, marks)}
           >
-            <Disc part={part} radius={radius} />
+            <Tile {...{ program, part, radius }}>
+              {program === 'kubelet' && node && !isBare && <Heartbeat host={host} />}
+            </Tile>
           </button>
         );
       })}
+      {addOn && view.state !== 'off' && (
+        <div className={css.addOns}>
+          <AddOns pods={[addOn]} host={host} look={look} {...marks} />
+          <MoreAddOns pods={otherAddOns} />
+        </div>
+      )}
       <span className={css.news}>
         <FaultIcons view={view} />
         {view.state === 'on' ? news : news && view.state}
@@ -125,43 +152,44 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
             (program) =>
               parts[program] && (
                 <button key={program} className={css.part} {...partProps(host, program, parts[program], marks)}>
-                  <span translate="no">{PART_NAMES[program]}</span>
+                  <span translate="no">{partName(program)}</span>
                   <VersionTag part={parts[program]} />
                 </button>
               ),
           )}
-          <AddOns pods={view.pods} host={host} look={look} {...marks} />
+          <AddOns pods={view.state === 'off' ? view.pods : otherAddOns} host={host} look={look} {...marks} />
         </div>
       )}
     </div>
   );
 });
 
-/** Filled: it works. A crown: it leads. A ring: it stands by or follows. Dashed: it is absent, and with a cross it has stopped. */
-function Disc({ part, radius }: { readonly part: PartView; readonly radius: number }) {
+interface TileProps extends Pick<Row, 'program'> {
+  readonly part: PartView;
+  readonly radius: number;
+  readonly children: ReactNode;
+}
+
+/** Filled: it works. A crown: it leads. An outline: it stands by or follows. Struck through: it has stopped. Dashed and empty: it is absent. */
+function Tile({ program, part, radius, children }: TileProps): ReactNode {
   const { state, role, lease } = part;
+  const look = state === 'running' ? role : state;
   return (
-    <span
-      className={css.disc}
-      style={{ width: 2 * radius, height: 2 * radius }}
-      data-role={state === 'running' ? role : state}
-    >
+    <span className={css.tile} style={{ width: 2 * radius, height: 2 * radius }} data-role={look}>
       {lease ? (
         <>
-          <svg className={css.lease} viewBox="-10 -10 20 20">
-            <circle r={9} pathLength={1} strokeDasharray={`${lease.share} 1`} />
+          <svg className={css.lease} viewBox="0 0 20 20">
+            <rect x={1} y={1} width={18} height={18} rx={4.5} pathLength={1} strokeDasharray={`${lease.share} 1`} />
           </svg>
           {lease.seconds}
         </>
-      ) : state === 'running' ? (
-        role === 'leader' ? (
-          <Crown />
-        ) : (
-          role.endsWith('candidate') && '?'
-        )
       ) : (
-        (state === 'paused' || state === 'exited') && <Icon name={state === 'paused' ? 'pause' : 'close'} />
+        look !== 'missing' && look !== 'absent' && <ComponentIcon program={program} />
       )}
+      {look === 'leader' && !lease && <Crown className={css.crown} />}
+      {look === 'paused' && <Icon className={css.badge} name="pause" />}
+      {look.endsWith('candidate') && <span className={css.badge}>?</span>}
+      {children}
       <VersionTag part={part} />
     </span>
   );

@@ -4,6 +4,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { etcdLeader, leaseOf, processOf, skipsElection } from '../../observe/model/leaders.ts';
 import { podsOn } from '../../observe/model/pods.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
+import { uplinkOf } from '../../observe/model/uplinks.ts';
 import { hostOf, type World } from '../../observe/model/world.ts';
 import { nodeKeyOf } from '../../observe/model/node-names.ts';
 import { hasVersion, newestOfMixedReleases, runsRelease } from '../../observe/selectors/component-versions.ts';
@@ -15,7 +16,8 @@ import { faultKind } from '../selectors/fault-kinds.ts';
 import { isMissing } from '../selectors/missing-parts.ts';
 import { hasStatus, sameShownPods, withStatus, type ShownPod } from '../selectors/pod-status.ts';
 import { etcdHosts, nodeNames, type MachineInfo } from '../stores/map-layout.ts';
-import { nodeViewOf, type NodeView } from './node-status.ts';
+import { heartbeatOf, nodeViewOf, type NodeView } from './node-status.ts';
+import { connectionOf, type Connection } from './wiring.ts';
 
 export interface MachineView {
   readonly machine: MachineInfo;
@@ -27,6 +29,10 @@ export interface MachineView {
   readonly isBare?: boolean;
   /** kube-proxy has written iptables rules, which outlast it. */
   readonly hasRules?: boolean;
+  /** Its kubelet has missed a heartbeat. */
+  readonly isSilent?: boolean;
+  /** For a machine on which kubectl runs: the machine that it last called. */
+  readonly server?: string | undefined;
   /** By program. */
   readonly parts: Readonly<Record<string, PartView>>;
   readonly pods: readonly ShownPod[];
@@ -50,6 +56,7 @@ export interface PartView {
     'active' | 'leader' | 'outdated leader' | 'standby' | 'follower' | 'learner' | 'pre-candidate' | 'candidate';
   /** Set only while the cluster's components differ. `short` fits on the map: `1.36` for `v1.36.3`. */
   readonly version?: { readonly full: string; readonly short: string; readonly isNewest: boolean };
+  readonly connection?: Connection | undefined;
   /** Of an etcd member. */
   readonly term?: number;
   /** The seconds that are left of a Lease which this replica has stopped renewing, and their share of the whole. */
@@ -93,7 +100,12 @@ export function createMapViewer(
       const disks = disksOn(world, name);
       const trouble = troubleOf(world, name, cutOff?.has(name) === true, now);
       const isBare = isMissing(world, name, 'kubelet');
+      const isSilent = stored !== undefined && !isBare && heartbeatOf(world, name, now)?.isLate === true;
+      const connection = connectionOf(world, name, 'kubelet');
       const source = [
+        isSilent,
+        connection?.server,
+        connection?.state,
         isBare,
         addons,
         newest,
@@ -117,6 +129,8 @@ export function createMapViewer(
         state: power?.state ?? 'waiting',
         trouble,
         isBare,
+        isSilent,
+        server: uplinkOf(world, name)?.server,
         hasRules: !isBare && processOf(world, name, 'kube-proxy') !== undefined,
         node: nodeViewOf(world, stored, pods),
         parts: withVersions(partsOf(world, machine, now), world, name, newest),
@@ -161,14 +175,19 @@ function partsOf(world: World, { name: host, role }: MachineInfo, now: Micros): 
     (programs ?? []).map((program): [string, PartView] => {
       const state = isMissing(world, host, program) ? 'missing' : (processOf(world, host, program)?.state ?? 'absent');
       if (program === 'etcd') return [program, { state, ...memberOf(world, host) }];
+      // A node has one wire, which is its kubelet's.
+      const connection = program === 'kube-proxy' ? undefined : connectionOf(world, host, program);
       if (!ELECTED.includes(program) || skipsElection(world, host, program))
-        return [program, { state, role: 'active' }];
+        return [program, { state, connection, role: 'active' }];
       const lease = leaseOf(world, program);
-      if (lease?.host !== host) return [program, { state, role: 'standby' }];
+      if (lease?.host !== host) return [program, { state, connection, role: 'standby' }];
       const left = Math.max(0, Math.ceil((lease.expiresAt - now) / SECOND));
       const isLate = lease.isOrphaned || now - lease.renewedAt > LEASE_IS_LATE;
       const late = isLate && { lease: { seconds: left, share: (left * SECOND) / (lease.expiresAt - lease.renewedAt) } };
-      return [program, { state, role: state === 'running' && !lease.isOrphaned ? 'leader' : 'standby', ...late }];
+      return [
+        program,
+        { state, connection, role: state === 'running' && !lease.isOrphaned ? 'leader' : 'standby', ...late },
+      ];
     }),
   );
 }

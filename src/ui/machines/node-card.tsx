@@ -1,19 +1,21 @@
 import { memo, type ReactNode } from 'react';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { counted } from '../../observe/selectors/words.ts';
-import { Icon } from '../base/icons.tsx';
+import { ComponentIcon, Icon } from '../base/icons.tsx';
 import type { ShownPod } from '../selectors/pod-status.ts';
 import { cardLayoutOf, type CardLayout } from '../stores/card-layout.ts';
 import type { Box } from '../stores/map-layout.ts';
 import { AddOns } from './add-ons.tsx';
+import { Heartbeat } from './heartbeat.tsx';
 import { CardLanes } from './lanes.tsx';
 import { partText, type MachineView } from './map-view.ts';
-import { boxStyle, machineProps, partProps, type Marks } from './marks.ts';
+import { boxStyle, machineProps, partName, partProps, type Marks } from './marks.ts';
 import css from './node-card.module.css';
 import { capacityText } from './node-status.ts';
 import { podGridOf } from './pod-grid.ts';
 import { PodSquares, type PodLook } from './pod-squares.tsx';
 import type { NodeTraffic } from './traffic.ts';
+import { TrailNote } from './trail-note.tsx';
 import { VersionTag } from './version-tag.tsx';
 
 interface Props extends Marks {
@@ -29,8 +31,6 @@ interface Props extends Marks {
   /** The map shows what a component on this machine believes. */
   readonly isBeliever: boolean;
 }
-
-export const PART_NAMES = { kubelet: 'kubelet', containerd: 'runtime', 'kube-proxy': 'kube-proxy' };
 
 const MIN_TITLE_FOR_VERSION = 84;
 
@@ -48,12 +48,13 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
     isSystem(namespace) && !traffic?.served.pods.includes(uid) && !traffic?.failing.pods.includes(uid);
   const pods = view.pods.filter((pod) => !isAddOn(pod));
   const grid = podGridOf(pods, card.pods, card.size !== 'tile');
-  const part = (program: keyof typeof PART_NAMES, place: Box | undefined, more?: ReactNode): ReactNode => {
+  const part = (program: string, place: Box | undefined, more?: ReactNode): ReactNode => {
     const own = view.parts[program];
     if (own === undefined || place === undefined) return null;
     return (
       <button className={css[program]} style={boxStyle(place)} {...partProps(host, program, own, marks)}>
-        <span translate="no">{PART_NAMES[program]}</span>
+        <ComponentIcon program={program} />
+        <span translate="no">{partName(program)}</span>
         {more}
         {card.size === 'full' && <VersionTag part={own} />}
       </button>
@@ -71,7 +72,9 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
       data-size={card.size}
       data-open={isOpen || undefined}
       data-believer={isBeliever || undefined}
-      data-trouble={status.isBad || view.faults.length > 0 || traffic?.failing.pods[0] !== undefined || undefined}
+      data-trouble={
+        status.isBad || view.isSilent || view.faults.length > 0 || traffic?.failing.pods[0] !== undefined || undefined
+      }
     >
       {card.title && (
         <div className={css.title} style={boxStyle(card.title)}>
@@ -83,7 +86,9 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
           {card.size === 'row' && <Notes notes={[foldedNews(view, card, status, notes)]} />}
           {card.size === 'full' && (
             <>
-              <Notes notes={[status, ...inlineNotes]} />
+              <Notes notes={[status, ...inlineNotes]}>
+                <TrailNote program="kubelet" hosts={[host]} />
+              </Notes>
               <AddOns
                 pods={view.state === 'off' ? [] : view.pods.filter(isAddOn)}
                 host={host}
@@ -100,7 +105,10 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
           <Notes notes={notes} />
         </div>
       )}
-      {part('kubelet', card.kubelet)}
+      {card.size === 'full' && card.kubelet && view.parts['kubelet']?.connection?.state === 'up' && (
+        <i className={css.uplink} style={{ top: card.kubelet.y + card.kubelet.height / 2, width: card.kubelet.x }} />
+      )}
+      {part('kubelet', card.kubelet, view.node && !view.isBare && <Heartbeat host={host} />)}
       {card.runtime && (
         <div className={css.runtime} style={boxStyle(card.runtime)} data-runs={view.parts['containerd']?.state} />
       )}
@@ -108,9 +116,11 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
         part(
           'containerd',
           card.runtimeLabel,
-          card.runtimeLabel.width > 30 && card.runtimeLabel.height >= 32 && pods.length > 0 && view.state !== 'off' && (
-            <small>{counted(pods.length, 'Pod')}</small>
-          ),
+          card.runtimeLabel.width > 30 &&
+            card.runtimeLabel.height >= 32 &&
+            pods.length > 0 &&
+            !grid.hasNames &&
+            view.state !== 'off' && <small>{counted(pods.length, 'Pod')}</small>,
         )}
       {traffic && <CardLanes card={card} outer={cardLayoutOf(box)} {...{ size, magnified, grid, traffic }} />}
       <PodSquares grid={grid} host={host} look={look} held={traffic?.held} {...marks} />
@@ -135,12 +145,16 @@ function statusOf({ trouble, node, state, isBare }: MachineView, isBelief: boole
   return { text: isBelief ? 'no Node' : state === 'waiting' ? 'Not started' : 'Not in the cluster' };
 }
 
-function notesOf({ machine, trouble, node, disks, outdated, isBare }: MachineView, showsCapacity: boolean): Note[] {
+function notesOf(
+  { machine, trouble, node, disks, outdated, isBare, isSilent }: MachineView,
+  showsCapacity: boolean,
+): Note[] {
   const capacity = node && !isBare && trouble === undefined && capacityText(node, showsCapacity);
   const told = node?.isReady ? 'The API still says Ready' : node?.status;
   return [
     ...(outdated ? [{ text: outdated, isBad: true }] : []),
     ...(trouble && told ? [{ text: told, isBad: true }] : []),
+    ...(isSilent ? [{ text: 'No heartbeat', isBad: true }] : []),
     ...(isBare && node ? [{ text: 'Its Node is still in the API' }] : []),
     ...(node && node.name !== machine.name ? [{ text: `Node ${node.name}` }] : []),
     ...(node?.taints ?? []).map((taint) => ({ text: `taint ${taint}` })),
@@ -156,12 +170,12 @@ function foldedNews({ parts }: MachineView, card: CardLayout, status: Note, note
   for (const program of ['kubelet', 'containerd', 'kube-proxy'] as const) {
     const part = parts[program];
     if (boxes[program] === undefined && (part?.state === 'exited' || part?.state === 'paused'))
-      return { text: `${PART_NAMES[program]} ${partText(part)}`, isBad: true };
+      return { text: `${partName(program)} ${partText(part)}`, isBad: true };
   }
   return notes[0] ?? status;
 }
 
-function Notes({ notes }: { readonly notes: readonly Note[] }): ReactNode {
+function Notes({ notes, children }: { readonly notes: readonly Note[]; readonly children?: ReactNode }): ReactNode {
   return (
     <p title={notes.map(({ text }) => text).join('\n')}>
       {notes.map(({ text, isBad }, i) => (
@@ -169,6 +183,7 @@ function Notes({ notes }: { readonly notes: readonly Note[] }): ReactNode {
           {text}
         </span>
       ))}
+      {children}
     </p>
   );
 }

@@ -3,10 +3,12 @@ import { conditionOf } from '../../api/conditions.ts';
 import { podRequests } from '../../api/pods.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { formatTaint, TAINT_NOT_READY, TAINT_UNREACHABLE, TAINT_UNSCHEDULABLE } from '../../api/taints.ts';
+import { nodeNameOf } from '../../observe/model/node-names.ts';
 import type { PodView } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { addonOf } from '../../observe/selectors/installed-parts.ts';
-import { nameIn, readAs } from '../../observe/store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 
 /** The API's record of a machine. */
 export interface NodeView {
@@ -50,6 +52,18 @@ export function nodeViewOf(
       memory: { amount: sum('memory'), allocatable: quantityValue(memory) },
     },
   };
+}
+
+/** A kubelet renews its Lease four times per Lease duration, so by this share of it a renewal is overdue. */
+const OVERDUE_SHARE = 0.3;
+
+/** Undefined: the machine's Node has no Lease. */
+export function heartbeatOf(world: World, host: string, now: Micros): { age: Micros; isLate: boolean } | undefined {
+  const lease = world.objects.get(`${PREFIX.leases}kube-node-lease/${nodeNameOf(world, host)}`);
+  if (lease === undefined) return undefined;
+  const { leaseDurationSeconds = 40 } = readAs('leases', lease).spec ?? {};
+  const age = now - lease.at;
+  return { age, isLate: age > leaseDurationSeconds * SECOND * OVERDUE_SHARE };
 }
 
 const known = new WeakMap<StoredObject, Record<string, number>>();

@@ -37,7 +37,9 @@ test('the map follows an outage from the dead machine to the cluster’s reactio
   expect(viewOf('worker-2')).toMatchObject({
     trouble: expect.stringMatching(/^Powered off/),
     node: { status: 'Ready' },
+    isSilent: true,
   });
+  expect(viewOf('worker-1')?.isSilent).toBe(false);
   expect(lanes()).toEqual(['cloud → worker-1', 'cloud ✗ worker-2', 'internet → cloud', 'worker-1 ✗ worker-2']);
   expect(traffic().nodes['worker-1']?.deadEnds).toEqual([pod?.uid]);
 
@@ -46,7 +48,7 @@ test('the map follows an outage from the dead machine to the cluster’s reactio
   expect(lanes()).toEqual(['cloud → worker-1', 'internet → cloud']);
 
   const scheduler = () => viewOf('cp-1')?.parts['kube-scheduler'];
-  expect(scheduler()).toEqual({ state: 'running', role: 'leader' });
+  expect(scheduler()).toEqual({ state: 'running', role: 'leader', connection: { server: 'cp-1', state: 'up' } });
   cluster.fault('kill cp-1/kube-scheduler');
   await cluster.runFor(5 * SECOND);
   const left = scheduler()?.lease?.seconds ?? 0;

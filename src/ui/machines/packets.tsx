@@ -1,7 +1,7 @@
 // Everything on the map that moves: single packets and etcd's election timers.
 import { useEffect, useRef, type ReactNode } from 'react';
 import { timerShare } from '../../observe/model/leaders.ts';
-import { discOf, routeAlong } from '../selectors/map-routes.ts';
+import { tileOf, routeAlong } from '../selectors/map-routes.ts';
 import { pathLength, pointAlong } from '../selectors/paths.ts';
 import { useRun } from '../session/use-run.ts';
 import { passTime, settle, type Flight, type Lane } from '../stores/flights.ts';
@@ -104,7 +104,7 @@ function shapesOf(layout: Layout, { flights, world }: Picture, { all, isStill, r
     const column = layout.places.get(host);
     const isHidden = role === 'leader' || world.machines.get(host)?.state === 'off' || (!all && share < USUAL_WAIT);
     if (column !== undefined && !isHidden)
-      add('timer', arc(discOf(layout, column, 'etcd'), layout.table.radius + 2, share));
+      add('timer', arc(tileOf(layout, column, 'etcd'), layout.table.radius * 1.35, share));
   }
   return shapes;
 }

@@ -1,26 +1,33 @@
-import { useMemo, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react';
+import { useMemo, useState, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react';
 import type { Target } from '../../observe/model/target.ts';
 import { flowsOf } from '../../observe/selectors/flows.ts';
 import { cutsOf } from '../../observe/selectors/links.ts';
 import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
+import { useInvites } from '../examples/opening.ts';
 import { FollowOverlay } from '../follow/follow.tsx';
+import type { TrailStop } from '../follow/trail.ts';
 import { targetAt } from '../palette/fault-drag.ts';
-import { useRun, useView } from '../session/use-run.ts';
+import { useIsUntouched, useRun, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
-import { etcdHosts, HEADING, type Layout } from '../stores/map-layout.ts';
+import { HEADING, type Layout } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import { targetId } from '../stores/view-store.ts';
+import { Boundary, inCard, late } from '../widgets/boundary.tsx';
 import { useChosenPods } from './chosen-pods.ts';
+import { ComponentWires } from './component-wires.tsx';
 import { Column, RowLabels } from './control-plane.tsx';
 import { OuterLanes } from './lanes.tsx';
 import css from './map.module.css';
-import { boxStyle, type Marks } from './marks.ts';
+import type { MapView } from './map-view.ts';
+import { boxStyle, SITE_NAMES, type Marks } from './marks.ts';
 import { NodeCards, type Lens } from './node-cards.tsx';
 import { Packets } from './packets.tsx';
 import { startPull } from './pull.ts';
 import { stable, useDerived, type Shown } from './shown-map.ts';
-import { Site, SITE_NAMES } from './sites.tsx';
+import { Site } from './sites.tsx';
 import { trafficOf } from './traffic.ts';
+import { TrailContext } from './trail-note.tsx';
+import { isOnMap, usedLinks } from './used-links.ts';
 import { WaitingPods } from './waiting-pods.tsx';
 import { Wires } from './wires.tsx';
 
@@ -33,6 +40,8 @@ interface Props {
   readonly showsCapacity: boolean;
 }
 
+const TrailLines = late(async () => (await import('./trail-lines.tsx')).TrailLines);
+
 const idOf = (target: Target | undefined): string => (target === undefined ? '' : targetId(target));
 
 /** Everything on the map, from the lowest layer to the highest. */
@@ -43,7 +52,8 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
   const believer = useView((state) => (state.belief ? state.believer?.host : undefined));
   // Other traffic would hide the step that is lit.
   const isFollowing = useView((state) => (state.follow?.step ?? state.lit) !== undefined);
-  const isVeiled = useVeil() === 'exercise';
+  const veil = useVeil();
+  const isVeiled = veil === 'exercise';
   const isBelief = stale !== undefined;
   const chosen = useChosenPods();
   const look = useMemo(() => ({ words: isBelief ? API_MARKS : REAL_MARKS, chosen, stale }), [isBelief, chosen, stale]);
@@ -64,17 +74,20 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
     return { selected: own(selected), aimed: own(aimed) };
   };
   const { table, nodes, entrance, options, places, width, height } = layout;
-  const stopped = etcdHosts(layout.machines)
-    .filter((host) => view.get(host)?.parts['etcd']?.state !== 'running')
-    .join();
-  const unused = [...view].flatMap(([host, { isBare }]) => (isBare ? host : [])).join();
+  const readLinks = useMemo(() => stable((shown: MapView) => usedLinks(layout.machines, shown)), [layout]);
+  const links = useMemo(() => readLinks(view), [readLinks, view]);
+  const [trail, setTrail] = useState<readonly TrailStop[]>([]);
+  const showsTrail = !useIsUntouched() && !isFollowing && !isBelief && veil !== 'prediction' && !isVeiled;
+  const handlers = useTargets(useInvites() && options.isUpright === true);
   const cloud = view.get('cloud');
   return (
-    <div className={css.scene} style={{ width, height, scale }} data-belief={isBelief || undefined} {...useTargets()}>
+    <div className={css.scene} style={{ width, height, scale }} data-belief={isBelief || undefined} {...handlers}>
       <h2 className={css.heading} style={{ left: table.x, top: table.y - HEADING }}>
         Control plane
       </h2>
-      <RowLabels layout={layout} view={view} selected={idOf(selected)} />
+      <TrailContext value={trail}>
+        <RowLabels layout={layout} view={view} selected={idOf(selected)} />
+      </TrailContext>
       {table.columns.map((place) => {
         const { name } = place.machine;
         const own = view.get(name);
@@ -102,39 +115,44 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
           {band.name}
         </div>
       ))}
-      <Wires
-        layout={layout}
-        cuts={cuts}
-        pulled={pulled}
-        stopped={stopped}
-        unused={unused}
-        selected={idOf(selected)}
-        aimed={idOf(aimed)}
-      />
+      <ComponentWires layout={layout} view={view} />
+      <Wires layout={layout} cuts={cuts} pulled={pulled} links={links} selected={idOf(selected)} aimed={idOf(aimed)} />
       <OuterLanes layout={layout} lanes={traffic.lanes} />
       {!isFollowing && <Packets layout={layout} />}
-      <NodeCards {...{ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }} />
+      <TrailContext value={trail}>
+        <NodeCards {...{ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }} />
+      </TrailContext>
       {layout.machines.map(({ name: host, role }) => {
         const [own, box] = [view.get(host), places.get(host)];
         return (
-          role in SITE_NAMES && own && box && <Site key={host} view={own} box={box} role={role} {...marksOf(host)} />
+          role in SITE_NAMES &&
+          own &&
+          isOnMap(own) &&
+          box && <Site key={host} view={own} box={box} role={role} {...marksOf(host)} />
         );
       })}
       {cloud && options.hasLoadBalancer && <Site view={cloud} box={entrance} role="entrance" {...marksOf('cloud')} />}
       <WaitingPods scale={scale} pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
+      {showsTrail && (
+        <Boundary part="The command’s trail" frame={inCard}>
+          <TrailLines layout={layout} view={view} onChange={setTrail} />
+        </Boundary>
+      )}
       <FollowOverlay layout={layout} />
     </div>
   );
 }
 
-/** Clicks, keys and drags on all targets of the map. */
-function useTargets() {
+/** Clicks, keys and drags on all targets of the map. With `prefersMachines`, a tap anywhere on a worker selects the worker first. */
+function useTargets(prefersMachines: boolean) {
   const run = useRun();
   const { view } = run;
-  const select = ({ target: element }: SyntheticEvent): void => {
+  const select = ({ target: element, type }: SyntheticEvent): void => {
     const target = targetAt(element);
     const isRules = element instanceof Element && element.closest('[data-rules]') !== null;
-    if (target?.kind === 'machine' && isRules)
+    const card = element instanceof Element ? element.closest('[data-size]:not([data-selected])') : null;
+    if (prefersMachines && type === 'click' && card !== null) view.getState().select(targetAt(card));
+    else if (target?.kind === 'machine' && isRules)
       view.getState().select({ ...target, kind: 'component', program: 'kube-proxy' });
     else if (target !== undefined) view.getState().select(target);
   };

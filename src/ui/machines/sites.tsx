@@ -8,20 +8,10 @@ import { thousands } from '../../observe/selectors/time-text.ts';
 import type { Box, Role } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import type { MachineView } from './map-view.ts';
-import { boxStyle, machineProps, type Marks } from './marks.ts';
+import { boxStyle, machineProps, SITE_NAMES, type Marks } from './marks.ts';
 import { FaultIcons } from './node-card.tsx';
 import { stable, useDerived } from './shown-map.ts';
 import css from './sites.module.css';
-
-export const SITE_NAMES: Partial<Record<Role | 'entrance', string>> = {
-  entrance: 'Load balancer',
-  laptop: 'kubectl',
-  door: 'your kubectl',
-  balancer: 'API load balancer',
-  internet: 'Visitors',
-  cloud: 'Cloud API',
-  registry: 'Registry',
-};
 
 interface Props extends Marks {
   readonly view: MachineView;
@@ -31,7 +21,12 @@ interface Props extends Marks {
 
 export const Site = memo(function Site({ view, box, role, ...marks }: Props): ReactNode {
   return (
-    <div className={`nopan ${css.site}`} style={boxStyle(box)} data-site={role} {...machineProps(view, marks)}>
+    <div
+      className={`nopan ${css.site}`}
+      style={boxStyle(box)}
+      data-site={role}
+      {...machineProps(view, marks, SITE_NAMES[role])}
+    >
       <b translate={role === 'laptop' ? 'no' : undefined}>
         <FaultIcons view={view} />
         {SITE_NAMES[role]}

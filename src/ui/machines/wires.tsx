@@ -1,36 +1,41 @@
 // The links between machines: their lines, the targets on them, and their cuts.
 import { memo, useMemo, type ReactNode } from 'react';
-import { shownNames } from '../../observe/model/shown-names.ts';
+import { BALANCER } from '../../observe/diagnosis/reach.ts';
 import type { CutLink } from '../../observe/selectors/links.ts';
-import { linksOf, type Link } from '../selectors/map-links.ts';
+import type { Link } from '../selectors/map-links.ts';
 import { routeOf } from '../selectors/map-routes.ts';
 import type { Lane } from '../stores/flights.ts';
-import { pathLength, pointAlong, roundedPath } from '../selectors/paths.ts';
+import { arrowhead, pathLength, pointAlong, roundedPath } from '../selectors/paths.ts';
 import type { Layout, Path, Point } from '../stores/map-layout.ts';
+import { BreakMark, DRAWING_ORDER } from './component-wires.tsx';
 import css from './lines.module.css';
-import { targetProps, type Marks } from './marks.ts';
+import { SITE_NAMES, targetProps, type Marks } from './marks.ts';
+import type { UsedLink } from './used-links.ts';
 
-interface Wire extends Link {
+interface Wire extends UsedLink {
   readonly lane: Lane;
   readonly path: Path;
   /** The part that no other link uses. It starts at the machine that the link belongs to. */
   readonly own: Path;
 }
 
-function wireOf(layout: Layout, { a, b }: Link): Wire | undefined {
+function wireOf(layout: Layout, link: UsedLink): Wire | undefined {
+  const { a, b } = link;
   const [left, right] = [a, b].map((host) => layout.places.get(host)?.machine.role);
   const isRaft = left === right && left !== 'worker';
   const lane = isRaft ? 'raft' : left === 'worker' ? 'data' : 'control';
   const path = routeOf(layout, a, b, lane);
   if (path === undefined) return undefined;
-  const [first = { x: 0, y: 0 }, second = first] = right === 'worker' ? path.toReversed() : path;
-  const own = right === 'worker' || left === 'etcd' ? [first, second] : path.slice(0, 7);
-  if (isRaft) return { a, b, lane, path, own: path };
-  if (left === 'control-plane') return { a, b, lane, path, own: [first, second, { ...second, x: second.x + 32 }] };
-  return { a, b, lane, path, own };
+  const isReversed = right === 'worker' || left === 'etcd';
+  const [first = { x: 0, y: 0 }, second = first] = isReversed ? path.toReversed() : path;
+  const wire = { ...link, lane, path } as const;
+  if (isRaft) return { ...wire, own: path };
+  if (left === 'control-plane' && b === BALANCER)
+    return { ...wire, own: [first, second, { ...second, x: second.x + 32 }] };
+  return { ...wire, own: isReversed || lane === 'control' ? [first, second] : path.slice(0, 7) };
 }
 
-/** The links that always have a line. The others get one while they are selected or cut by themselves. */
+/** Of the links in use, these always have a line. The others get one while they are selected or cut by themselves. */
 function isUsual({ places, options, table, columns, nodes }: Layout, { a, b }: Link): boolean {
   const [left, right] = [places.get(a), places.get(b)];
   if (left === undefined || right === undefined) return false;
@@ -48,54 +53,63 @@ interface Props extends Marks {
   readonly cuts: readonly CutLink[];
   /** The machine that the user is dragging away. Its links would be cut. */
   readonly pulled: string | undefined;
-  /** The machines whose etcd member has stopped, joined by commas. */
-  readonly stopped: string;
-  /** The machines that aren't in the cluster, in the same form. Their links have no line until they are cut. */
-  readonly unused: string;
+  readonly links: readonly UsedLink[];
 }
 
 const BOTH_WAYS = 'M-4.5 6.5-1-6.5M1 6.5 4.5-6.5';
 /** An arrow that ends at a bar. */
 const ONE_WAY = 'M-8 0H-1M-4.5-3.5-1 0-4.5 3.5M3-6.5V6.5';
 
-export const Wires = memo(function Wires({ layout, cuts, pulled, stopped, unused, ...marks }: Props): ReactNode {
+export const Wires = memo(function Wires({ layout, cuts, pulled, links, ...marks }: Props): ReactNode {
   const { selected } = marks;
   const { wires, cutOf } = useMemo(() => {
-    const links = linksOf(layout.machines);
     const byEnds = new Map(cuts.flatMap((cut) => [`${cut.a}|${cut.b}`, `${cut.b}|${cut.a}`].map((id) => [id, cut])));
     const cutOf = ({ a, b }: Link): CutLink | undefined => byEnds.get(`${a}|${b}`);
-    const bare = new Set(unused.split(','));
-    const isUsed = (link: Link): boolean => !(bare.has(link.a) || bare.has(link.b)) || cutOf(link) !== undefined;
-    const usual = new Set(links.filter((link) => isUsual(layout, link) && isUsed(link)));
+    const usual = new Set(links.filter((link) => isUsual(layout, link) && (link.state ?? cutOf(link)) !== undefined));
     const marked = new Set([...usual].filter(cutOf).map(({ a }) => a));
-    const isShown = (link: Link): boolean =>
+    const isShown = (link: UsedLink): boolean =>
       usual.has(link) ||
       selected === `link:${link.a}|${link.b}` ||
-      (link.a === 'balancer' && selected === `machine:${link.b}`) ||
-      (selected === `component:${link.a}/etcd` && link.b !== 'balancer') ||
+      (link.state !== undefined &&
+        selected === `machine:${link.b}` &&
+        layout.places.get(link.b)?.machine.role === 'worker') ||
+      (selected === `component:${link.a}/etcd` &&
+        link.state !== undefined &&
+        layout.table.columns.some(({ machine }) => machine.name === link.b)) ||
       (cutOf(link) !== undefined &&
         !marked.has(link.a) &&
         !marked.has(link.b) &&
         cuts.length <= layout.table.columns.length);
     return { cutOf, wires: links.filter(isShown).flatMap((link) => wireOf(layout, link) ?? []) };
-  }, [layout, cuts, selected, unused]);
+  }, [layout, cuts, selected, links]);
   const cutsAt = (host: string): number => cuts.filter(({ a, b }) => a === host || b === host).length;
   const isThreatened = ({ a, b }: Link): boolean => a === pulled || b === pulled;
+  const stateOf = (wire: Wire) => (cutOf(wire) ? 'broken' : (wire.state ?? 'idle'));
+  const layerOf = (wire: Wire): number => DRAWING_ORDER.indexOf(stateOf(wire));
+  const nameOf = (host: string): string =>
+    SITE_NAMES[host === 'cloud' && layout.options.hasLoadBalancer ? 'entrance' : host] ?? host;
   return (
     <>
       <svg className={css.lines}>
-        {wires.map((wire) => (
-          <path
-            key={`${wire.a}|${wire.b}`}
-            className={css.wire}
-            d={roundedPath(wire.path)}
-            data-idle={
-              (wire.lane === 'raft' && stopped.split(',').some((host) => host === wire.a || host === wire.b)) ||
-              undefined
-            }
-            data-wire={isThreatened(wire) ? 'threatened' : wire.lane}
-          />
-        ))}
+        {wires
+          .toSorted((a, b) => layerOf(a) - layerOf(b))
+          .map((wire) => (
+            <g key={`${wire.a}|${wire.b}`}>
+              <path
+                className={css.wire}
+                d={roundedPath(wire.path, 5)}
+                data-health={stateOf(wire)}
+                data-wire={isThreatened(wire) ? 'threatened' : wire.lane}
+              />
+              {wire.state === 'broken' && !cutOf(wire) && <BreakMark path={wire.own} />}
+              {wire.lane === 'control' && stateOf(wire) === 'up' && (
+                <path
+                  className={css.head}
+                  d={arrowhead(wire.a === 'laptop' || wire.a === 'door' ? wire.path : wire.path.toReversed())}
+                />
+              )}
+            </g>
+          ))}
         {wires.map(({ a, b, own }) => (
           <path
             key={`${a}|${b}`}
@@ -103,7 +117,7 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, stopped, unused
             d={roundedPath(own)}
             tabIndex={layout.columns === 1 ? 0 : -1}
             role="button"
-            aria-label={shownNames(`link between ${a} and ${b}`)}
+            aria-label={`link between ${nameOf(a)} and ${nameOf(b)}${cutOf({ a, b }) ? ', cut' : ''}`}
             {...targetProps(`link:${a}|${b}`, marks)}
           />
         ))}

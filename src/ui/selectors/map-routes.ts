@@ -1,7 +1,7 @@
 // The lines between the map's machines. Control traffic stays left of the cards, and data traffic right of them.
 import type { Lane } from '../stores/flights.ts';
 import { cardLayoutOf } from '../stores/card-layout.ts';
-import { busOf, centreOf, type Box, type Layout, type Path, type Place, type Point } from '../stores/map-layout.ts';
+import { centreOf, type Box, type Layout, type Path, type Place, type Point } from '../stores/map-layout.ts';
 import type { Role, Site } from '../stores/map-layout.ts';
 import { curveBetween } from './paths.ts';
 
@@ -29,6 +29,35 @@ export function routeOf(layout: Layout, from: string, to: string, lane: Lane): P
   return rank(a) > rank(b) ? route(layout, b, a, lane)?.toReversed() : route(layout, a, b, lane);
 }
 
+/**
+ * From a component to its server. In the table, the line runs up the left of a column to the machine's own API server, and up the right
+ * if it leaves the machine.
+ */
+export function uplinkRoute(layout: Layout, host: string, program: string, server: string): Path | undefined {
+  if (program === 'kube-apiserver') return routeOf(layout, host, server, 'etcd');
+  const { radius, bus, columns } = layout.table;
+  const column = columns.find(({ machine }) => machine.name === host);
+  const outward = routeOf(layout, host, server, 'control');
+  if (column === undefined) return outward;
+  const { x, y } = tileOf(layout, column, program);
+  const reach = Math.min(radius + 13, column.width * 0.41);
+  if (server !== host) {
+    const stub = [
+      { x: x + radius, y },
+      { x: x + reach, y },
+      { x: x + reach, y: bus },
+    ];
+    return outward && [...stub, ...outward.slice(2)];
+  }
+  const top = tileOf(layout, column, 'kube-apiserver').y;
+  return [
+    { x: x - radius, y },
+    { x: x - reach, y },
+    { x: x - reach, y: top },
+    { x: x - radius, y: top },
+  ];
+}
+
 /** One path for each hop. Nothing is drawn across the machines on the way, because they have text. */
 export function routeAlong(layout: Layout, hosts: readonly string[], lane: Lane): Path[] {
   if (lane === 'etcd') return [routeOf(layout, hosts[0] ?? '', hosts.at(-1) ?? '', lane) ?? []];
@@ -47,13 +76,16 @@ function route(layout: Layout, a: Place, b: Place, lane: Lane): Path | undefined
   if (left === 'etcd' && right === 'control-plane') return toEtcd(layout, b, a).toReversed();
   if (left === 'control-plane' && right === 'balancer') return [...toBus(layout, a), ...layout.toBus.toReversed()];
   if (left === 'control-plane' && right === left) return [...toBus(layout, a), ...toBus(layout, b).toReversed()];
+  if (left === 'door' && right === 'balancer' && !layout.options.isUpright) return aroundLaptop(layout, a);
   if (right === 'balancer' && left !== 'etcd') return straight(a, b);
   if (left === 'balancer' && right === 'worker') return [...layout.toTrunk, ...fromTrunk(layout, b)];
   if (left === 'worker' && right === left) return betweenNodes(layout, a, b, lane);
   if (left === 'worker' && isSite(right)) return toSite(layout, a, siteOf(right));
   if (isSite(left))
     return siteOf(left) === 'entrance' && right === 'internet' ? straight(layout.entrance, b) : undefined;
-  return layout.options.isUpright ? undefined : bypass(layout, a, b, isSite(right) ? siteOf(right) : undefined);
+  return layout.options.isUpright
+    ? uprightBypass(layout, a, b)
+    : bypass(layout, a, b, isSite(right) ? siteOf(right) : undefined);
 }
 
 /** Between two boxes that stand beside or above each other. */
@@ -65,34 +97,34 @@ function straight(a: Box, b: Box): Path {
   return ends(a.x, a.width, b.x, b.width).map((end) => ({ x: end, y }));
 }
 
-export function discOf({ table }: Layout, column: Place, program: string): Point {
+export function tileOf({ table }: Layout, column: Place, program: string): Point {
   return { x: centreOf(column).x, y: table.rows.find((row) => row.program === program)?.y ?? 0 };
 }
 
 function toBus(layout: Layout, column: Place): Point[] {
-  const { x, y } = discOf(layout, column, 'kube-apiserver');
+  const { x, y } = tileOf(layout, column, 'kube-apiserver');
   return [
-    { x, y: y - layout.table.radius },
-    { x, y: busOf(layout.table) },
+    { x, y: y + layout.table.radius },
+    { x, y: layout.table.bus },
   ];
 }
 
 function toEtcd(layout: Layout, server: Place, member: Place): Point[] {
-  const [from, to] = [discOf(layout, server, 'kube-apiserver'), discOf(layout, member, 'etcd')];
+  const [from, to] = [tileOf(layout, server, 'kube-apiserver'), tileOf(layout, member, 'etcd')];
   const { radius } = layout.table;
   const y = (from.y + to.y) / 2;
   return [
-    { ...from, y: from.y + radius },
+    { ...from, y: from.y - radius },
     { ...from, y },
     { ...to, y },
-    { ...to, y: to.y - radius },
+    { ...to, y: to.y + radius },
   ];
 }
 
-/** Neighbours are joined from disc to disc. Other pairs are joined below the discs between them. */
+/** Neighbours are joined from tile to tile. Other pairs are joined above the tiles between them. */
 function betweenMembers(layout: Layout, a: Place, b: Place): Point[] {
-  const { radius, rowHeight, columns } = layout.table;
-  const [from, to] = [discOf(layout, a, 'etcd'), discOf(layout, b, 'etcd')];
+  const { radius, columns } = layout.table;
+  const [from, to] = [tileOf(layout, a, 'etcd'), tileOf(layout, b, 'etcd')];
   const apart = columns.indexOf(b) - columns.indexOf(a);
   const side = Math.sign(apart) * radius;
   if (Math.abs(apart) === 1)
@@ -100,22 +132,28 @@ function betweenMembers(layout: Layout, a: Place, b: Place): Point[] {
       { ...from, x: from.x + side },
       { ...to, x: to.x - side },
     ];
-  const y = from.y + radius + (rowHeight - 2 * radius) * (Math.abs(apart) === 2 ? 0.45 : 0.7);
+  const y = from.y - radius - (Math.abs(apart) === 2 ? 9 : 12);
   return [
-    { ...from, y: from.y + radius },
+    { ...from, y: from.y - radius },
     { ...from, y },
     { ...to, y },
-    { ...to, y: to.y + radius },
+    { ...to, y: to.y - radius },
   ];
 }
 
 /** In a grid, the line passes behind the tiles before this one. */
 function fromTrunk({ toTrunk, nodes, bands }: Layout, card: Place): Point[] {
-  const { y } = centreOf(card);
+  const { size, kubelet } = cardLayoutOf(card);
+  const y = size === 'full' && kubelet ? card.y + centreOf(kubelet).y : centreOf(card).y;
   return [
     { x: toTrunk.at(-1)?.x ?? 0, y },
     { x: bands.length > 0 ? nodes.x : card.x, y },
   ];
+}
+
+function aroundLaptop({ toTrunk }: Layout, door: Place): Point[] {
+  const { y } = centreOf(door);
+  return [{ x: door.x + door.width, y }, { x: toTrunk.at(-1)?.x ?? 0, y }, ...toTrunk.toReversed()];
 }
 
 /** The Pod network. Failing requests have a lane of their own beside it. */
@@ -148,9 +186,25 @@ function bypass(layout: Layout, a: Place, b: Place, site: Site | undefined): Poi
     return [...stub, { x: aisle, y: stub.at(-1)?.y ?? 0 }];
   };
   if (site === undefined && roleOf(layout, b) !== 'worker') return [...toAisle(a), ...toAisle(b).reverse()];
-  const y = site === undefined ? busOf(table) + 28 : height - 4;
+  const y = site === undefined ? table.bus + 28 : height - 4;
   const start = [...toAisle(a), { x: aisle, y }];
   if (site === undefined) return [...start, { x: trunk, y }, ...fromTrunk(layout, b)];
   const exit = exits[site].toReversed();
   return [...start, ...curveBetween({ x: nodes.x + nodes.width, y }, exit[0] ?? b), ...exit];
+}
+
+/** A phone only has room for the direct connections to an API server. */
+function uprightBypass(layout: Layout, a: Place, b: Place): Point[] | undefined {
+  const corner = layout.toBus.slice(-2);
+  const y = corner[0]?.y ?? 0;
+  if (roleOf(layout, a) === 'control-plane' && roleOf(layout, b) === 'worker')
+    return [
+      ...toBus(layout, a),
+      ...corner.toReversed(),
+      { x: layout.toTrunk.at(-1)?.x ?? 0, y },
+      ...fromTrunk(layout, b),
+    ];
+  if (roleOf(layout, b) !== 'control-plane') return undefined;
+  const { x } = centreOf(a);
+  return [{ x, y: a.y + a.height }, { x, y }, ...corner, ...toBus(layout, b).reverse()];
 }

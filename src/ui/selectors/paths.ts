@@ -50,6 +50,15 @@ export function roundedPath(points: Path, radius = 8): string {
   return parts.join('');
 }
 
+/** An SVG triangle whose tip is the end of the path. */
+export function arrowhead(path: Path): string {
+  const [before, tip] = path.slice(-2);
+  if (before === undefined || tip === undefined) return '';
+  const { x, y } = towards(tip, before, 5);
+  const [dx, dy] = [(tip.y - y) * 0.7, (x - tip.x) * 0.7];
+  return `M${tip.x} ${tip.y}L${x + dx} ${y + dy}L${x - dx} ${y - dy}Z`;
+}
+
 function towards(from: Point, to: Point, by: number): Point {
   const length = distance(from, to);
   if (length === 0) return from;

@@ -53,11 +53,11 @@ export function cardLayoutOf({ width, height }: Size, hasNotes = false): CardLay
   const notes = isTall && hasNotes ? { x: PADDING, y: 24, width: rules.x - 2 * PADDING, height: 18 } : undefined;
   const top = isFull ? title.height + (notes ? 18 : 0) : 2;
   const left = isFull ? PADDING : PADDING + titleWidth;
-  const kubeletHeight = Math.min(32, bottom - top);
+  // The kubelet stays in place when notes appear, because its wire ends there.
+  const kubeletTop = isTall ? 43 : top;
+  const kubeletHeight = Math.min(48, bottom - kubeletTop);
   const kubelet =
-    isFull || width >= 400
-      ? { x: left, y: (top + bottom - kubeletHeight) / 2, width: KUBELET, height: kubeletHeight }
-      : undefined;
+    isFull || width >= 400 ? { x: left, y: kubeletTop, width: KUBELET, height: kubeletHeight } : undefined;
   const x = kubelet ? left + KUBELET + 6 : left;
   const runtime = { x, y: top, width: rules.x - PADDING - x, height: bottom - top };
   // A narrow runtime has its name upright, if that fits.

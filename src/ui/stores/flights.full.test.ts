@@ -29,7 +29,7 @@ test.each([
   expect(model.flights.live.flatMap(({ routine, hue }) => (routine ? [] : hue))).toEqual(hues);
 });
 
-test('only packets that a person caused are vivid', () => {
+test('only a person’s own requests are vivid, and not the control plane’s reaction', () => {
   const model = createModel();
   const head = { at: 0, source: 'laptop', seq: 0 };
   const packet = (number: number, cause: string): TraceEvent => ({
@@ -53,6 +53,8 @@ test('only packets that a person caused are vivid', () => {
   foldEvent(model, { ...head, kind: 'cause', id: 'answer', parent: 'typed', action: { ...renews, kind: 'Pod' } });
   model.flights.clock = { ...model.flights.clock, shown: 100 };
   foldEvent(model, packet(2, 'answer'));
+  expect(model.flights.vivid).toBe(0);
+  foldEvent(model, packet(3, 'typed'));
   expect(model.flights.vivid).toBeGreaterThan(100);
 });
 

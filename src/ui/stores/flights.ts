@@ -71,6 +71,8 @@ const MAX_SPEED = 100;
 /** A lost packet leaves a cross for this long. */
 const CROSS = 420;
 
+const CONTROL_HUES: readonly Hue[] = ['api', 'watch', 'raft'];
+
 export function createFlights(): Flights {
   return {
     live: [],
@@ -124,7 +126,10 @@ function foldPacket(
   if (action?.by === 'visitor' && hasRush(world.visitors, action.url)) return;
   const isUpkeep = isRoutine(world, causes, event);
   const isSingleVisit = action?.by === 'visitor' && !world.visitors.some(({ url }) => url === action.url);
-  const isOwn = !isUpkeep && (isSingleVisit || (action?.by !== 'visitor' && isPersons(causes, event.cause)));
+  // The trail stands for the control plane's reaction to a command, which can be thousands of packets.
+  const isReaction = CONTROL_HUES.includes(hue) && !(action !== undefined && isPerson(action));
+  const isOwn =
+    !isUpkeep && !isReaction && (isSingleVisit || (action?.by !== 'visitor' && isPersons(causes, event.cause)));
   // Lanes stand for steady traffic, so dots are for what a person caused, for elections and for slow motion.
   const routine = isUpkeep || !(isOwn || isVote(event) || speed < 1);
   if (flights.live.length >= (routine ? MOST_ROUTINE : MOST)) return;

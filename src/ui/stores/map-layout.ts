@@ -39,7 +39,7 @@ export interface LayoutOptions extends Size {
   readonly hosting?: readonly string[];
 }
 
-/** A row of the control plane's table. `y` is the centre of its discs. */
+/** A row of the control plane's table. `y` is the centre of its tiles. */
 export interface Row {
   readonly program: string;
   readonly y: number;
@@ -48,7 +48,10 @@ export interface Row {
 export interface Table extends Box {
   readonly rows: readonly Row[];
   readonly rowHeight: number;
+  /** Half the width of a component's tile. */
   readonly radius: number;
+  /** The height of the line that leads from the API load balancer to each API server. */
+  readonly bus: number;
   readonly columns: readonly Place[];
 }
 
@@ -70,7 +73,7 @@ export interface Layout extends Size {
   readonly bands: readonly (Box & { readonly name: string })[];
   readonly entrance: Box;
   readonly pending: Box;
-  /** From the API load balancer to the line above the API servers. */
+  /** From the API load balancer to the line below the API servers. */
   readonly toBus: Path;
   /** From the API load balancer to the line left of the cards. */
   readonly toTrunk: Path;
@@ -79,8 +82,8 @@ export interface Layout extends Size {
 }
 
 const PROGRAMS = [
-  'kube-apiserver',
   'etcd',
+  'kube-apiserver',
   'kube-controller-manager',
   'kube-scheduler',
   'cloud-controller-manager',
@@ -89,12 +92,16 @@ const PROGRAMS = [
 
 /** The row of headings. */
 export const HEADING = 28;
+/** The table's last row. */
+export const ADD_ON_ROW = 26;
 const MARGIN = 8;
 const LABELS = 132;
 /** Between the table and the cards: kubectl, the API load balancer and the Pending Pods. */
 const MIDDLE = 124;
 const SITE = 88;
 const MIN_CARD = 300;
+const ROOMY_CARD = 420;
+const MAX_COLUMN = 82;
 const MAX_CARD = { width: 720, height: 116 };
 /** Between the cards and the sites outside, for the visitors' traffic. */
 const FAN = 56;
@@ -163,10 +170,11 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
   const table = tableOf(machines, HEADING, bottom, options);
   const middle = table.x + table.width + 14;
   const left = table.x + table.width + MIDDLE;
-  const bus = busOf(table);
+  const { bus } = table;
   const balancer = { x: middle, y: bus - 18, width: SITE - 6, height: 36 };
-  const door = { ...balancer, y: bus + 38, height: 26 };
-  const pendingTop = withRole(machines, 'door').length > 0 ? door.y + door.height + 8 : bus + 36;
+  const laptop = { ...balancer, y: balancer.y - 46, height: 26 };
+  const door = { ...laptop, y: laptop.y - 34 };
+  const pendingTop = bus + 36;
   // With room, the load balancer stands between the cards and the visitors. Otherwise it stands below the visitors.
   const isInLine = width - left > 700;
   const outside = isInLine ? SITE + 20 + 104 : SITE;
@@ -190,7 +198,7 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
     table,
     nodes,
     entrance,
-    sites: { laptop: { ...door, y: 3 }, door, balancer, internet, cloud, registry },
+    sites: { laptop, door, balancer, internet, cloud, registry },
     pending: { x: middle, y: pendingTop, width: balancer.width, height: bottom - pendingTop },
     toBus: [{ x: middle, y: bus }],
     toTrunk: [
@@ -215,7 +223,7 @@ function uprightAreas(machines: Group, count: number, options: LayoutOptions): A
   const laptop = { x: 16, y: pending.y + pending.height + 24, width: SITE, height: 36 };
   const balancer = { ...laptop, x: 132 };
   const top = balancer.y + balancer.height + 10 + HEADING;
-  const table = tableOf(machines, top, top + 310, options);
+  const table = tableOf(machines, top, top + 350, options);
   const { x: middle } = centreOf(balancer);
   const internet = { x: 16, y: 6, width: 112, height: 96 };
   const entrance = { x: 164, y: 6, width: 120, height: 36 };
@@ -235,7 +243,7 @@ function uprightAreas(machines: Group, count: number, options: LayoutOptions): A
       { x: middle, y: balancer.y + balancer.height },
       { x: middle, y: lines.bus },
       { x: lines.right, y: lines.bus },
-      { x: lines.right, y: busOf(table) },
+      { x: lines.right, y: table.bus },
     ],
     toTrunk: [
       { x: middle, y: balancer.y },
@@ -251,18 +259,22 @@ function uprightAreas(machines: Group, count: number, options: LayoutOptions): A
   };
 }
 
-/** The height of the line that leads from the API load balancer to each API server. */
-export const busOf = ({ rows, rowHeight }: Table): number => (rows[0]?.y ?? 0) - rowHeight / 2 - 4;
-
 function tableOf(machines: Group, top: number, bottom: number, options: LayoutOptions): Table {
   const programs = PROGRAMS.filter((program) => program !== 'cloud-controller-manager' || options.hasCloudController);
-  const header = zonesIn(machines).length > 1 ? 44 : 34;
-  const rowHeight = Math.min(60, Math.floor((bottom - top - header - 2) / programs.length));
-  const height = header + programs.length * rowHeight + 2;
-  const step = columnStep(machines, options.isUpright === true);
-  const gap = step > 50 ? 6 : 3;
+  const header = zonesIn(machines).length > 1 ? 39 : 28;
+  const room = bottom - top - header - ADD_ON_ROW;
+  // The API servers get extra room above and below, because every wire ends there.
+  const aisle = room / programs.length > 40 ? 10 : 5;
+  const rowHeight = Math.min(56, Math.floor((room - 2 * aisle) / programs.length));
+  const height = header + programs.length * rowHeight + 2 * aisle + ADD_ON_ROW;
+  // Spare width goes to the columns, so that their wires stand clear of their edges.
+  const beside = options.isUpright ? MARGIN : MIDDLE + ROOMY_CARD + FAN + SITE + MARGIN;
+  const widest = Math.floor((options.width - MARGIN - LABELS - beside) / tableMachines(machines).length);
+  const step = Math.max(columnStep(machines, options.isUpright === true), Math.min(MAX_COLUMN, widest));
+  const gap = step > 70 ? 6 : step > 50 ? 4 : 2;
+  const radius = Math.max(9, Math.min(16, Math.floor(rowHeight / 2) - 4, Math.floor(step / 4.4)));
   const columns = tableMachines(machines).map((machine, i): Place => {
-    const own = machine.role === 'etcd' ? header + 2 * rowHeight + 8 : height;
+    const own = machine.role === 'etcd' ? header + rowHeight / 2 + radius + 3 : height;
     return { machine, x: MARGIN + LABELS + i * step, y: top, width: step - gap, height: own };
   });
   return {
@@ -271,8 +283,9 @@ function tableOf(machines: Group, top: number, bottom: number, options: LayoutOp
     width: LABELS + columns.length * step - gap,
     height,
     rowHeight,
-    radius: Math.max(9, Math.min(16, Math.floor(rowHeight / 2) - 5, step / 2 - 6)),
-    rows: programs.map((program, i) => ({ program, y: top + header + (i + 0.5) * rowHeight })),
+    radius,
+    bus: top + header + 2 * rowHeight + 1.5 * aisle,
+    rows: programs.map((program, i) => ({ program, y: top + header + (i + 0.5) * rowHeight + Math.min(i, 2) * aisle })),
     columns,
   };
 }

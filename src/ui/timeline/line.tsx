@@ -2,6 +2,7 @@ import { memo, type ReactNode } from 'react';
 import { WRITE_BUCKET } from '../../observe/model/history.ts';
 import { flagsOf, placeFlags, type PlacedFlag } from './timeline-flags.ts';
 import { visitBars } from './timeline-lanes.ts';
+import { ComponentIcon } from '../base/icons.tsx';
 import { useIsFirstScreen } from '../examples/opening.ts';
 import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
@@ -49,13 +50,14 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
 });
 
 export function Flags({ flags, end }: { readonly flags: readonly PlacedFlag[]; readonly end: number }): ReactNode {
-  return flags.map(({ at, kind, text, room }) => (
+  return flags.map(({ at, kind, text, room, program }) => (
     <span
       key={`${at} ${text}`}
       className={css.flag}
       data-kind={kind}
       style={{ left: percent(at, end), maxWidth: percent(room, end) }}
     >
+      {program !== undefined && <ComponentIcon program={program} />}
       {room > 0 && text}
     </span>
   ));

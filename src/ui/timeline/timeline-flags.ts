@@ -1,4 +1,5 @@
 import { labelOf } from '../../observe/notices/index.ts';
+import type { Notice } from '../../observe/notices/notice.ts';
 import { sentenceOf } from '../../sim/action.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Command } from '../../observe/model/commands.ts';
@@ -10,6 +11,8 @@ export interface Flag {
   readonly at: Micros;
   readonly kind: 'fault' | 'command' | 'notice';
   readonly text: string;
+  /** The component that it concerns. */
+  readonly program?: string | undefined;
 }
 
 export interface PlacedFlag extends Flag {
@@ -23,13 +26,26 @@ export function flagsOf(history: Pick<History, 'faults' | 'commands' | 'notices'
   return [
     ...faultFlags(history),
     ...commandFlags(history),
-    ...notices.map((notice): Flag => ({ at: notice.at, kind: 'notice', text: labelOf(notice) })),
+    ...notices.map((notice): Flag => ({
+      at: notice.at,
+      kind: 'notice',
+      text: labelOf(notice),
+      program: programOf(notice),
+    })),
   ];
 }
 
+const programOf = ({ subject }: Notice): string | undefined =>
+  subject.kind === 'component' ? subject.program : undefined;
+
 function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
   return faults.items.flatMap(({ at, until, healed, command, targets }): Flag[] => [
-    { at, kind: 'fault', text: shortText(command.split(/\s/)[0] ?? '', command, targets) },
+    {
+      at,
+      kind: 'fault',
+      text: shortText(command.split(/\s/)[0] ?? '', command, targets),
+      program: /\/([\w-]+)/.exec(command)?.[1],
+    },
     ...(healed === undefined || until === undefined ? [] : [{ at: until, kind: 'command', text: 'healed' } as const]),
   ]);
 }

@@ -1,0 +1,24 @@
+import { createContext, useContext, type ReactNode } from 'react';
+import type { TrailStop } from '../follow/trail.ts';
+import css from './lines.module.css';
+
+export const TrailContext = createContext<readonly TrailStop[]>([]);
+
+interface Props {
+  /** The machines that the row or card stands for. */
+  readonly hosts: readonly string[];
+  readonly program: string;
+  /** Shown while the component isn't on the trail. */
+  readonly children?: ReactNode;
+}
+
+/** What a component has just done for the last command. */
+export function TrailNote({ hosts, program, children }: Props): ReactNode {
+  const stop = useContext(TrailContext).find((own) => own.program === program && hosts.includes(own.host));
+  if (stop === undefined) return children;
+  return (
+    <span className={css.did} title={stop.did} data-did={program} data-bad={stop.isBad || undefined}>
+      <i>{stop.number}</i> {stop.did}
+    </span>
+  );
+}
