@@ -188,7 +188,7 @@ test('the map follows kubeadm on bare machines, and the inspector removes a comp
 }) => {
   const cluster = await openPaused(page, '#bare=true&controlPlanes=1&workers=1&placement=in-thread');
   const { target, button } = builderOn(page);
-  const scheduler = (state: string) => page.getByRole('button', { name: `kube-scheduler on cp-1, ${state}` });
+  const scheduler = (state: string) => page.getByRole('button', { name: `Scheduler on cp-1, ${state}` });
   await expect(scheduler('not installed')).toBeVisible();
   await run(cluster, 'ssh cp-1 sudo kubeadm init');
   await expect(target('machine:cp-1')).not.toContainText('Not in the cluster');
