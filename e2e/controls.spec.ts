@@ -121,6 +121,11 @@ test('the page calls the host of outside clients "your kubectl" everywhere @swee
   const check = async () => expect((await wordsOfPage()).match(/.*\bdoor\b.*/gi)).toBeNull();
   await run(cluster, 'fault power-off nothing');
   await expect(cluster.terminal).toContainText('unknown machine');
+  const request = JSON.stringify({ t: 'request', id: 1, conn: 1, method: 'GET', path: '/version', headers: {} });
+  await page.evaluate(
+    (text) => window.kubarium.session()?.input({ kind: 'text', process: 'door/door', text }),
+    request,
+  );
   for (const id of ['link:door|balancer', 'machine:balancer', 'machine:door']) {
     await cluster.target(id).focus();
     await page.keyboard.press('Enter');

@@ -9,10 +9,11 @@ import {
   RUNNING_PODS,
   showPanel,
   SMALL,
+  smallTargets,
   type ClusterPage,
 } from './cluster-page.ts';
 import { crossedLabels } from './map-lines.ts';
-import { passTime, resumeRun } from './session.ts';
+import { passTime, pauseRun, resumeRun } from './session.ts';
 
 test.describe.configure({ mode: 'serial' });
 
@@ -39,6 +40,7 @@ test('a pod without a machine is on the map, where a click selects it', async ()
   const waiting = page.getByRole('region', { name: 'unscheduled Pods' });
   for (const size of [
     { width: 1920, height: 1080 },
+    { width: 1024, height: 768 },
     { width: 1280, height: 720 },
   ]) {
     await page.setViewportSize(size);
@@ -47,9 +49,41 @@ test('a pod without a machine is on the map, where a click selects it', async ()
     await waiting.getByRole('button', { name: '1 Pending' }).click();
     await expect(title()).toHaveText('Unscheduled Pods');
     await expect(inspector().getByRole('button', { name: 'big' })).toBeVisible();
+    expect(await smallTargets(page, 24)).toEqual([]);
   }
   await run(cluster, 'kubectl delete pod big');
   await expect(waiting).toHaveCount(0);
+});
+
+test('the map shows connections, heartbeats and a command’s trail, under the names that it displays', async () => {
+  await expect(
+    map().getByRole('button', { name: 'API server on cp-1, active, connected to etcd on cp-1' }),
+  ).toBeVisible();
+  await expect(cluster.target('machine:internet')).toHaveAccessibleName(/^Visitors/);
+  const wire = map().locator('[data-uplink="cp-1/kube-apiserver>cp-1"]');
+  await expect(wire).toHaveAttribute('data-health', 'up');
+  await pauseRun(page);
+  await run(cluster, 'kubectl create deployment trail --image=nginx');
+  await passTime(page, 2);
+  await expect(map().locator('[data-did]')).toHaveText([
+    '3 stored the change',
+    '2 checked the change',
+    '4 created 1 Pod',
+    /^5 chose worker-\d$/,
+    '6 starts a Pod',
+  ]);
+  await run(cluster, 'kubectl delete deployment trail');
+  await run(cluster, 'fault pause worker-2/kubelet');
+  await passTime(page, 14);
+  await expect(map().locator('[data-did], [data-trail]')).toHaveCount(0);
+  await expect(map().locator('[data-heartbeat=late]')).toHaveCount(1);
+  await expect(cluster.target('machine:worker-2')).toHaveAccessibleName(/no heartbeat/);
+  await run(cluster, 'fault pause cp-1/etcd');
+  await expect(wire).toHaveAttribute('data-health', 'broken');
+  await run(cluster, 'fault heal all');
+  await resumeRun(page);
+  await expect(map().locator('[data-heartbeat=late], [data-health=broken]')).toHaveCount(0);
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
 });
 
 test('one click selects machines, components, links and everything around the cluster', async () => {

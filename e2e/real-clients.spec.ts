@@ -100,7 +100,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = await openCluster(page, '#controlPlanes=1&workers=2&placement=workers');
   expect(await page.locator('meta[name="kubarium-door"]').count()).toBe(0);
-  await expect(cluster.target('machine:door')).toContainText('your kubectl');
+  await expect(cluster.target('machine:door')).toHaveCount(0);
   const kubeconfig = await connectDialog(page, 'yours');
   expect(statSync(kubeconfig).mode & 0o777).toBe(0o600);
   const address = await page.getByLabel('Address', { exact: true }).inputValue();
@@ -126,6 +126,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
     text: 'deployment.apps/web created\n',
   });
   await expect(page.getByRole('button', { name: /^Connect kubectl, \d+ connected/ })).toBeVisible();
+  await expect(cluster.target('machine:door')).toContainText('your kubectl');
   expect((await shell.kubectl('rollout', 'status', 'deploy/web', '--timeout=300s')).text).toContain('successfully');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(4);
   const [pod = ''] = (await shell.kubectl('get', 'pods', '-o', 'name')).text.split('\n');
