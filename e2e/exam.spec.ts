@@ -47,6 +47,9 @@ test('an assigned exam survives an outage and a reload, ends on time, and is sub
   await page.keyboard.type('echo one two three');
   for (const key of ['Control+Alt+w', 'Alt+Backspace', '4', 'Enter']) await page.keyboard.press(key);
   await expect(page.locator('.xterm-rows')).toContainText(/echo one 4\s*one 4\s*laptop/);
+  await expect(page.getByRole('log')).toContainText('echo one 4');
+  await page.keyboard.press('Shift+F6');
+  await expect(statement(page)).toBeFocused();
   await press(page, 'Flag');
   await pasteLine(page, 'nano notes.txt');
   await page.locator('.monaco-editor').click();

@@ -3,7 +3,7 @@ import { takeKeys } from './keyboard.ts';
 import type { Command } from './registry.ts';
 
 const LANDMARKS = 'header, nav, main, aside, section[aria-label]';
-/** A pane that contains one of these gives it the focus. */
+/** A pane that contains one of these gives it the focus, unless the pane is a Tab stop itself. */
 const ENTRIES = '[data-pane-entry], .xterm-helper-textarea, .monaco-editor [role="textbox"]';
 
 const visible = (root: ParentNode, selector: string): HTMLElement[] =>
@@ -23,7 +23,7 @@ function focusPane(by: 1 | -1): void {
   const side = by > 0 ? Node.DOCUMENT_POSITION_FOLLOWING : Node.DOCUMENT_POSITION_PRECEDING;
   const pane = panes.find((other) => !other.contains(from) && from.compareDocumentPosition(other) & side) ?? panes[0];
   if (pane === undefined) return;
-  const [entry = pane] = visible(pane, ENTRIES);
+  const [entry = pane] = pane.tabIndex === 0 ? [] : visible(pane, ENTRIES);
   if (entry === pane && !pane.hasAttribute('tabindex')) {
     // If the pane stayed focusable, it would take the focus at each click on its background.
     pane.tabIndex = -1;

@@ -34,7 +34,9 @@ export function useCode(
     if (draft === text) work.setDraft(path, undefined);
     const model = modelOf(path, draft ?? text, syntax);
     code.current?.setModel(model);
-    code.current?.updateOptions({ ariaLabel: `manifest ${path}. Shift+F6 goes to the editor's buttons.` });
+    code.current?.updateOptions({
+      ariaLabel: `manifest ${path}. Shift+F6 goes to its buttons, and F8 to the next problem.`,
+    });
     const changes = model.onDidChangeContent(() => {
       const value = model.getValue();
       work.setDraft(path, value === text ? undefined : value);

@@ -15,7 +15,7 @@ interface ButtonProps {
 export function Button({ onClick, isMain = false, isLast = false, children }: ButtonProps): ReactNode {
   const className = [css.button, isMain && css.main, isLast && css.last].filter(Boolean).join(' ');
   return (
-    <button type="button" className={className} onClick={onClick}>
+    <button type="button" className={className} data-pane-entry={isMain || undefined} onClick={onClick}>
       {children}
     </button>
   );
@@ -84,7 +84,7 @@ export function Sheet({ title, isOurs = false, buttons, news, children }: SheetP
         aria-label="step"
         aria-description={title}
         tabIndex={0}
-        data-pane-entry
+        data-pane
       >
         {title !== '' && <h3 lang={isOurs ? undefined : lang}>{title}</h3>}
         {children}
@@ -97,7 +97,11 @@ export function Sheet({ title, isOurs = false, buttons, news, children }: SheetP
           </button>
         </div>
       )}
-      {buttons !== undefined && <div className={css.buttons}>{buttons}</div>}
+      {buttons !== undefined && (
+        <div className={css.buttons} role="group" aria-label="lesson buttons" data-pane>
+          {buttons}
+        </div>
+      )}
     </>
   );
 }

@@ -108,6 +108,7 @@ const Square = memo(function Square({ place, host, hasName, words, hold, colour,
       className={css.pod}
       data-frame={frame}
       role="button"
+      tabIndex={-1}
       aria-label={title}
       {...podProps(pod, host)}
     >

@@ -98,8 +98,9 @@ function befallen({ described }: FaultKind, target: Target): Target {
 export function keyboardTarget(run: Run): Target | undefined {
   const { selected } = run.view.getState();
   const { activeElement } = document;
-  // A machine's pods are one stop of the Tab key: the arrow keys select among them.
-  if (selected?.kind === 'pod' && activeElement?.contains(elementOf(selected)) === true) return selected;
+  // In the Apps view, a list of Pods keeps the focus while the arrow keys select among them.
+  const isList = activeElement?.matches('[data-target^="machine:"]') === false;
+  if (selected?.kind === 'pod' && isList && activeElement.contains(elementOf(selected))) return selected;
   // Objects and requests have no place on the map.
   const chosen = ['object', 'request', 'command', 'run'].includes(selected?.kind ?? '') ? undefined : selected;
   return targetAt(activeElement) ?? chosen;

@@ -65,7 +65,8 @@ export class OutputSpeech {
     if (this.#partial !== '' && this.#lineCount <= MAX_LINES) this.#lineCount++;
     const isMuted = this.#lineCount > MAX_LINES;
     const warning = 'Further output is not spoken. Alt+Up Arrow reviews it, and Control+C stops the command';
-    this.#speak(this.#hasWarned ? [] : [this.#partial, isMuted ? warning : '']);
+    const question = /[:?\]]$/.test(this.#partial) ? this.#partial : '';
+    this.#speak(this.#hasWarned ? [question] : [this.#partial, isMuted ? warning : '']);
     this.#hasWarned = isMuted;
   }
 

@@ -328,7 +328,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   /** Earlier output and other tabs are silent, and so are the commands that set up an example or play the tour. */
   const isSpoken = (): boolean => {
     const { session: front, isTouring, example } = run.view.getState();
-    const isScripted = isTouring || (example !== undefined && !example.isReady);
+    const isScripted = isTouring || (example !== undefined && run.work.state.getState().actions === 0);
     if (!hasJoined || front !== session || run.state.getState().replaying) return false;
     return !isScripted || place.contains(document.activeElement);
   };

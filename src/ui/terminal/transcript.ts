@@ -16,7 +16,7 @@ const REVIEW_KEYS = ['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown'];
 export class Transcript {
   readonly element = document.createElement('div');
   readonly #speech = new OutputSpeech(announce);
-  #undrawn: { readonly tag: 'h4' | 'div'; readonly text: string }[] = [];
+  #undrawn: { readonly tag: 'h2' | 'div'; readonly text: string }[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #partial = '';
   #prompt: string;
@@ -44,7 +44,7 @@ export class Transcript {
       if (isSpoken) this.#speech.print(filled, this.#partial);
     } else if (message.kind === 'echo') {
       const line = (this.#isRunning ? this.#partial : this.#prompt) + message.text;
-      if (line !== '') this.#append('h4', [line]);
+      if (line !== '') this.#append('h2', [line]);
       this.#partial = '';
       this.#isRunning = true;
       this.#reviewed = undefined;
@@ -69,7 +69,7 @@ export class Transcript {
     const at = this.#reviewed === undefined ? lines.length : lines.indexOf(this.#reviewed);
     const isUp = event.key.endsWith('Up');
     const ahead = isUp ? lines.slice(0, Math.max(0, at)).reverse() : lines.slice(at + 1);
-    const next = ahead.find((line) => event.key.startsWith('Arrow') || line.matches('h4'));
+    const next = ahead.find((line) => event.key.startsWith('Arrow') || line.matches('h2'));
     this.#reviewed = next ?? (isUp ? this.#reviewed : undefined);
     announce(next ? spokenLine(next.textContent) : `${isUp ? 'Start' : 'End'} of the output.`);
     return true;
@@ -81,7 +81,7 @@ export class Transcript {
     this.element.remove();
   }
 
-  #append(tag: 'h4' | 'div', lines: readonly string[]): void {
+  #append(tag: 'h2' | 'div', lines: readonly string[]): void {
     for (const line of lines.slice(-MAX_LINES)) this.#undrawn.push({ tag, text: line.slice(0, MAX_LINE_LENGTH) });
     this.#undrawn.splice(0, this.#undrawn.length - MAX_LINES);
     this.#timer ??= setTimeout(() => this.#draw(), DRAW_DELAY);
