@@ -16,12 +16,11 @@ import {
 const ALL_PRESENT = ROUND_PARTS.map(({ present }) => present).join(' and ');
 const SHOP_WORKS = [PODS_ARE_READY, BY_IP_WORKS, BY_NAME_WORKS, HAS_EXTERNAL_IP].join(' and ');
 
-const EVIDENCE = `The shop was deployed again with one part missing. How far did it get?
-
-- \`kubectl get nodes\`
-- \`kubectl get pods -o wide\`
-- \`kubectl get service shop\`
-- \`kubectl logs deploy/tester --tail=4\``;
+const COMMANDS = ['get nodes', 'get pods -o wide', 'get service shop', 'logs deploy/tester --tail=4'];
+const INTRO = [
+  'The shop was deployed again with one part missing. How far did it get?',
+  ...COMMANDS.map((command) => `\`\`\`sh\nkubectl ${command}\n\`\`\``),
+].join('\n\n');
 
 const HINT =
   'Find the first stage that failed. Do the Pods exist? Do they have a node, and are they running? Does the tester reach the Service by IP address, and by name? Is there an external IP?';
@@ -55,7 +54,7 @@ export function roundSteps(count: number): Step[] {
       round,
       title: `Round ${round} of ${count}`,
       lets: [],
-      intro: [prose(EVIDENCE)],
+      intro: [prose(INTRO)],
       predictions: [questionOf(round)],
       task: [],
       hints: [prose(HINT)],

@@ -42,7 +42,7 @@ export function RoundView({ player, judge, position: { index, step, open }, skip
       <Sheet key="start" isOurs title={step.title} buttons={isPreparing ? undefined : start}>
         <LessonText
           isOurs
-          text="A real cluster has no map. This round heals your cluster, secretly removes one part and deploys the shop again. Find that part with kubectl."
+          text="A real cluster has no map. This round heals your cluster, secretly removes one part and deploys the shop again. Find that part with kubectl. Your first answer is the one that is recorded."
         />
         {player.opening.homework !== undefined && <p className={css.note}>Each wrong answer counts as a hint.</p>}
         <p className={css.status} role="status">
