@@ -62,7 +62,7 @@ export function controllerSteps(
         key,
         at: write.at,
         part: 'controller',
-        did: `${PAST_TENSE[verbOf(write)] ?? 'updated'} ${others > 0 && command.writes.length >= MAX_RECORDS ? `${others + 1}+ ${kind}s` : counted(others + 1, kind)}`,
+        did: summaryOf(write, kind, others + 1, command.writes.length >= MAX_RECORDS),
         actors: [actor],
         arrows: [...watch, ...writeArrows(command, actor, write)],
         inside: pass && { view: 'controllers', subject: recordSubject(pass) },
@@ -71,6 +71,14 @@ export function controllerSteps(
       },
     ];
   });
+}
+
+/** Short enough for a row of the map. `isPartial`: the command caused more writes than were kept. */
+function summaryOf(write: Write, kind: string, count: number, isPartial: boolean): string {
+  const verb = PAST_TENSE[verbOf(write)] ?? 'updated';
+  if (kind === 'EndpointSlice') return `${verb} endpoints`;
+  if (kind !== 'Pod') return `${verb} ${kind}`;
+  return `${verb} ${isPartial ? `${count}+ Pods` : counted(count, kind)}`;
 }
 
 /** A rollout scales one ReplicaSet up and another one down: these are two steps. */
