@@ -87,6 +87,7 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
   await lesson.press('kubectl get nodes');
   await next();
   await lesson.press('Show the etcd log');
+  await expect(page.getByRole('tab', { name: 'Terminal', exact: true })).toBeFocused();
   await expectAtBothSizes(page, page.getByRole('region', { name: 'etcd log' }), target(page, 'component:cp-1/etcd'));
   await next();
   await next();
@@ -94,5 +95,12 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
   await lesson.press(/^kubectl create deployment/);
   await expect(lesson.terminal).toContainText('created');
   await expectAtBothSizes(page, target(page, 'machine:worker-1'), target(page, 'machine:worker-2'));
+
+  const scheduler = target(page, 'component:cp-1/kube-scheduler');
+  await scheduler.tap();
+  await button(page, 'Power off cp-1').tap();
+  await expect(target(page, 'machine:cp-1')).toHaveAttribute('data-state', 'off');
+  await passTime(page, 1);
+  await expectInView(scheduler);
   expect(lesson.problems).toEqual([]);
 });

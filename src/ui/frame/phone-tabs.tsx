@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
 import { CommandButton } from '../commands/command-button.tsx';
 import { opens } from '../commands/registry.ts';
 import { useGuide } from '../stores/guide.ts';
@@ -9,8 +9,14 @@ import { TabList } from '../widgets/tab-list.tsx';
 export function PhoneTabs(): ReactNode {
   const tab = useScreen((screen) => screen.tab);
   const hasNews = useGuide((guide) => guide.isOpen && guide.hasNews === true) && tab !== 'lesson';
+  const nav = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    // A button that leads to another tab disappears with its own, and would take the keyboard's focus with it.
+    if (document.activeElement?.checkVisibility() === false)
+      nav.current?.querySelector<HTMLElement>('[aria-selected="true"]')?.focus({ preventScroll: true });
+  }, [tab]);
   return (
-    <nav className={css.phoneTabs} aria-label="parts of the page">
+    <nav ref={nav} className={css.phoneTabs} aria-label="parts of the page">
       <TabList
         label="parts"
         className={undefined}

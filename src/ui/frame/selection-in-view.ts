@@ -1,4 +1,4 @@
-import { useEffect, type RefObject } from 'react';
+import { useEffect, useRef, type RefObject } from 'react';
 import { useView } from '../session/use-run.ts';
 import { targetId } from '../stores/view-store.ts';
 
@@ -8,9 +8,13 @@ const MARGIN = 6;
 /** Scrolls the picture to the selection, and keeps it there while panels open around it, until the user takes over. */
 export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPreview: boolean): void {
   const selected = useView((view) => view.selected);
+  const previous = useRef(selected);
   useEffect(() => {
     const picture = stage.current;
-    if (picture === null || (selected === undefined && !isPreview)) return undefined;
+    // A fault or a pick for a prediction ends the selection, and the map must then stay where it is.
+    const hadSelection = previous.current !== undefined;
+    previous.current = selected;
+    if (picture === null || (selected === undefined && (hadSelection || !isPreview))) return undefined;
     const scroller = (): Element | null => picture.querySelector('main > *');
     const top = scroller()?.scrollTop ?? 0;
     const reveal = (alignsMachine: boolean): void => {
