@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { choose, pasteLine, SMALL } from './cluster-page.ts';
+import { pasteLine, SMALL } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { passTimeUntil, pauseRun } from './session.ts';
 
@@ -24,7 +24,7 @@ test('the opening answers its question and leads on', async ({ page }) => {
   await outcome.getByRole('button', { name: 'Close the invitation' }).click();
   await expect(outcome).toHaveCount(0);
 
-  await choose(page, 'Course');
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
   await expect(page.locator('[data-lesson]').first()).toContainText('Tour: the architecture');
   await expect(page.locator('[data-lesson]').first()).toHaveAttribute('aria-current', 'step');
   await page.goto('./#exam=cka&placement=in-thread');
@@ -48,7 +48,7 @@ test('a student leaves lesson 1, and finishes it on their next visit', async ({ 
   await lesson.answer(['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'kubelet']);
   await lesson.type('kubectl create deployment web --image=nginx --replicas=3');
   await lesson.skipToResult();
-  await expect(lesson.panel).toContainText('number 3: it was kube-controller-manager, not kube-scheduler');
+  await expect(lesson.panel).toContainText('after etcd: it was kube-controller-manager, not kube-scheduler');
   await lesson.press('Next');
   await lesson.type('kubectl get pods -o wide');
   await lesson.waitFor('reveal');

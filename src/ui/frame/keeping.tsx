@@ -109,8 +109,10 @@ function ContinueCard(): ReactNode {
   const lessonEpoch = useBookmark(({ epoch }) => epoch);
   if (offer === undefined) return null;
   const resume = (): void => {
-    // A lesson's cluster comes back with its lesson.
-    if (typeof offer.recording === 'string' || offer.recording.epoch !== lessonEpoch) continueRun(page, offer);
+    const { epoch, view } = typeof offer.recording === 'string' ? {} : offer.recording;
+    // A lesson's cluster comes back with its lesson. The builder's recording restores its own.
+    const needsLesson = epoch !== undefined && epoch === lessonEpoch && view?.['builderStart'] === undefined;
+    if (!needsLesson) continueRun(page, offer);
     else void import('../lessons/open-lesson.ts').then(({ openBookmark }) => openBookmark(page));
   };
   return (

@@ -47,9 +47,9 @@ it('calls no lesson a tour', () => {
 
 it.each([
   ['abc', ''],
-  ['acb', 'The first difference is number 2: it was **b**, not **c**.'],
-  ['ab', 'Your order stops before number 3, **c**.'],
-  ['abcd', 'The real order ends before your number 4, **d**.'],
+  ['acb', 'The first difference is after a: it was **b**, not **c**.'],
+  ['ab', 'Your order stops before **c**.'],
+  ['abcd', 'The real order ends before **d**.'],
 ])('says where the order %s differs from abc', (guess, text) => {
   expect(orderDifference(guess.split(''), ['a', 'b', 'c'])).toBe(text);
 });

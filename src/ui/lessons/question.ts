@@ -25,9 +25,10 @@ export function orderDifference(guess: readonly string[], fact: readonly string[
   const index = (guess.length > fact.length ? guess : fact).findIndex((_, i) => guess[i] !== fact[i]);
   if (index < 0) return '';
   const [guessed, actual] = [guess[index], fact[index]];
-  if (guessed === undefined) return `Your order stops before number ${index + 1}, **${actual}**.`;
-  if (actual === undefined) return `The real order ends before your number ${index + 1}, **${guessed}**.`;
-  return `The first difference is number ${index + 1}: it was **${actual}**, not **${guessed}**.`;
+  if (guessed === undefined) return `Your order stops before **${actual}**.`;
+  if (actual === undefined) return `The real order ends before **${guessed}**.`;
+  const place = index === 0 ? 'at the start' : `after ${fact[index - 1]}`;
+  return `The first difference is ${place}: it was **${actual}**, not **${guessed}**.`;
 }
 
 export function isGuessFor({ kind, options, many }: Question, value: unknown): value is Guess {
