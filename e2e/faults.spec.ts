@@ -87,6 +87,8 @@ test('the keyboard arms a fault, previews it on each stop and puts it there', as
     .focus();
   await page.keyboard.press('x');
   await expect(page.getByText('Cut network: click a machine or a link (or ↓ and Enter), Esc to cancel')).toBeVisible();
+  await page.keyboard.press('ArrowDown');
+  await expect(page.locator('[data-target]:focus')).toHaveCount(1);
   await machine('worker-2').focus();
   await expect(card()).toHaveText('Cut network: worker-2');
   await page.keyboard.press('Enter');

@@ -16,11 +16,13 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
   const worker = page.locator('[data-target="machine:worker-2"]');
 
   await test.step('the fault takes at most 12 keys, and previews are not facts', async () => {
+    await press(page, 'F6', 'F6', 'F6');
+    await hear(/^group, cp-1/);
     await press(page, 'o');
     await hear(/Power off: choose a machine with the arrow keys/);
     const hasArrived = () => worker.evaluate((element) => element === document.activeElement);
-    for (let arrows = 0; arrows < 10 && !(await hasArrived()); arrows++) await press(page, 'ArrowDown');
-    await hear(/Press Enter to apply Power off: cp-1/);
+    for (let arrows = 0; arrows < 7 && !(await hasArrived()); arrows++) await press(page, 'ArrowDown');
+    await hear(/Press Enter to apply Power off: cp-2/);
     await hear(/Press Enter to apply Power off: worker-2/);
     expect((await phrases()).join()).not.toContain('powered off');
     await press(page, 'Enter');
@@ -47,7 +49,7 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
       ['F6', 'Shift+F6'],
     ] as const) {
       await press(page, away);
-      await expect(page.locator('[role=application] :focus')).toHaveCount(0);
+      await expect(page.locator('[role=toolbar] :focus')).toHaveCount(0);
       await press(page, back);
       await expect(worker).toBeFocused();
     }

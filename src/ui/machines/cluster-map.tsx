@@ -21,6 +21,9 @@ const MIN_WIDE = 640;
 /** So it does in a narrower pane of the phone layout, beside a lesson or the inspector. */
 const MIN_WIDE_PANE = 480;
 
+/** Screen readers pass the arrow keys on inside a toolbar. For Orca, React Flow's `application` role isn't enough. */
+const ARROW_KEY_ROLE = { role: 'toolbar', 'aria-label': 'machines', 'aria-orientation': 'vertical' } as const;
+
 /** The Machines view. */
 export function ClusterMap({ tools }: { readonly tools: ReactNode }): ReactNode {
   const pane = useRef<HTMLElement>(null);
@@ -66,8 +69,8 @@ function FittedMap({ size, isUpright, tools }: { size: Size; isUpright: boolean;
     </div>
   );
   return isUpright ? (
-    <div className={css.scroller} role="application" aria-label="machines">
-      <div style={{ height: layout.height * scale }}>
+    <div className={css.scroller}>
+      <div style={{ height: layout.height * scale }} {...ARROW_KEY_ROLE}>
         <Scene {...scene} />
       </div>
       {toolbar()}
@@ -118,7 +121,6 @@ function ZoomedScene({ size, toolbar, ...scene }: ZoomedProps): ReactNode {
   return (
     <>
       <ReactFlow
-        aria-label="machines"
         minZoom={1}
         maxZoom={Math.max(3, 500 / (card?.width ?? 500))}
         translateExtent={extent}
@@ -134,7 +136,9 @@ function ZoomedScene({ size, toolbar, ...scene }: ZoomedProps): ReactNode {
         proOptions={{ hideAttribution: true }}
       >
         <ViewportPortal>
-          <Scene {...scene} lens={lens} />
+          <div {...ARROW_KEY_ROLE}>
+            <Scene {...scene} lens={lens} />
+          </div>
         </ViewportPortal>
       </ReactFlow>
       {toolbar(
