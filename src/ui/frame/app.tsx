@@ -52,7 +52,6 @@ export function App(): ReactNode {
       data-layout={isPhone ? 'phone' : layout}
       data-tab={isPhone ? tab : undefined}
     >
-      <p className="visually-hidden">F6 moves between the panes of this page, and Control+K lists its commands.</p>
       <Boundary part="The bar" area="bar">
         <Bar />
       </Boundary>

@@ -39,6 +39,7 @@ const REFERENCE = [
   'course',
   'curricula',
   'interface',
+  'accessibility',
   'terminal-reference',
   'saved-runs',
   'teaching-reference',

@@ -26,6 +26,7 @@ export function Bar(): ReactNode {
         <div className={css.brand}>
           <Logo className={css.logo} />
           <h1>Kubarium</h1>
+          <p className="visually-hidden">F6 moves between the panes of this page, and Control+K lists its commands.</p>
         </div>
         {!isPhone && <LayoutSwitch />}
       </div>
