@@ -13,6 +13,7 @@ type Shared = Pick<
 interface TeacherLook {
   /** A lesson hides the explanations from students as it does from the teacher. */
   readonly veil?: Guide['veil'];
+  readonly hidesCluster?: boolean;
   readonly view?: Shared;
   /** The moment of the past that the teacher shows. */
   readonly at?: Micros;
@@ -20,8 +21,8 @@ interface TeacherLook {
 
 /** `withView`: "Follow my eyes" is on. */
 export function lookOf({ view, trace }: Run, withView: boolean): Look {
-  const { veil } = useGuide.getState();
-  if (!withView) return { veil };
+  const { veil, hidesCluster = false } = useGuide.getState();
+  if (!withView) return { veil, hidesCluster };
   const {
     mode,
     inside,
@@ -37,6 +38,7 @@ export function lookOf({ view, trace }: Run, withView: boolean): Look {
   const at = isPast(shown) ? { at: shown.status.now } : {};
   return {
     veil,
+    hidesCluster,
     view: { mode, inside, namespaces, selected, tab, belief, believer, allTraffic, details },
     ...at,
   } satisfies TeacherLook;
@@ -52,6 +54,7 @@ export function showLook(run: Run, look: Look | undefined): void {
 }
 
 export function showVeil(look: Look | undefined): void {
-  const { veil }: TeacherLook = look ?? {};
-  if (veil !== useGuide.getState().veil) useGuide.setState({ veil });
+  const { veil, hidesCluster = false }: TeacherLook = look ?? {};
+  const guide = useGuide.getState();
+  if (veil !== guide.veil || hidesCluster !== guide.hidesCluster) useGuide.setState({ veil, hidesCluster });
 }
