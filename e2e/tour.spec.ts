@@ -1,4 +1,6 @@
+import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { listen } from './screen-reader.ts';
 import { statusOf } from './session.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -28,11 +30,14 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
     await expect(position).toContainText('step');
   };
   await expect(position).toHaveText('1 of 13step 1');
+  const narrated: string[] = [];
   const seen: string[] = [];
-  while (await tour.getByRole('button', { name: 'Next' }).isEnabled()) {
+  while (await tour.getByRole('button', { name: /^(Next|Skip)$/ }).isEnabled()) {
     await press('PageDown');
     await expect(page.locator('[data-hop] [data-frame], [data-cutaway]').first()).toBeVisible();
     seen.push(await page.getByRole('main').innerText());
+    narrated.push(await tour.getByRole('status').innerText());
+    await expect(tour.getByRole('img', { name: 'Overview' })).toBeInViewport({ ratio: 1 });
     const { smallest, overflow } = await measureDrawing(page);
     expect(smallest).toBeGreaterThanOrEqual(20);
     expect(overflow).toBe(0);
@@ -40,13 +45,61 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
   expect(seen.join()).not.toMatch(/on record|no longer stored|been recorded yet/);
   for (const text of ['No ReplicaSet yet', 'no node checked yet', 'No sandbox', '✓✗✗✗', 'Eviction in'])
     expect(seen.join()).toContain(text);
+  expect(narrated.filter((text) => text.startsWith('Make a prediction'))).toHaveLength(4);
+  expect(narrated.join()).toMatch(/Add-ons[^]*higher than its revision[^]*CoreDNS[^]*cloud controller/);
+  const commit = narrated.findIndex((text) => text.includes('The leader commits'));
+  expect(narrated[commit]).toContain(seen[commit]?.includes('3 of 3') ? 'all 3 were quick' : 'doesn’t wait');
+  expect(seen.join()).toMatch(/Load balancer\s+the cloud load balancer/);
+  await expect(tour.getByRole('button', { name: 'Next: Your first Pod' })).toBeVisible();
   const faults = page.getByRole('navigation', { name: 'toolbar' }).getByText('is powered off');
   await expect(faults).toHaveCount(2);
-  while ((await position.textContent()) !== '9 of 13step 4') await press('ArrowLeft');
+  const isCut = (label: Element) =>
+    label.scrollWidth > label.clientWidth || label.scrollHeight > label.clientHeight + 2;
+  for (const label of await faults.all()) expect(await label.evaluate(isCut)).toBe(false);
+  while ((await position.textContent()) !== '9 of 13step 6') await press('ArrowLeft');
   await expect(page.getByRole('region', { name: 'Inside the network' })).toContainText('HTTP 200');
   await expect(faults).toHaveCount(0);
   await tour.getByRole('button', { name: 'Close' }).click();
   await expect(page.locator('.xterm:visible')).toContainText('laptop');
   await expect(faults).toHaveCount(2);
   await expect.poll(() => statusOf(page)).toMatchObject({ running: true, speed: 1 });
+});
+
+test('a student makes a prediction by keyboard and screen reader, at 200 % zoom', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await page.goto('./#tour=architecture&placement=in-thread');
+  const tour = page.getByRole('group', { name: 'The architecture in ten minutes' });
+  const pressUntil = async (key: string, position: string): Promise<void> => {
+    await expect(tour).toHaveAttribute('aria-busy', 'false');
+    while ((await tour.locator('small').textContent()) !== position) {
+      await page.keyboard.press(key);
+      await expect(tour).toHaveAttribute('aria-busy', 'false');
+    }
+  };
+  await pressUntil('Enter', '2 of 13step 1');
+  await expect(page.getByText('readinessProbe')).toHaveCSS('white-space', 'pre');
+  await expect(page.getByText('readinessProbe')).toBeInViewport({ ratio: 0.5 });
+  await pressUntil('Enter', '3 of 13step 4');
+  await expect(page.getByRole('heading', { name: 'Watchers' })).toBeInViewport();
+  await pressUntil('Enter', '4 of 13step 3');
+  await expect(tour.getByRole('img', { name: 'Overview, highlighting etcd' })).toBeInViewport();
+
+  const reader = await listen(page);
+  await page.keyboard.press('Enter');
+  await reader.hear(/Which component creates the Pod objects/);
+  await expect(page.getByRole('button', { name: 'Predict' })).toBeInViewport({ ratio: 1 });
+  expect((await new AxeBuilder({ page }).include('main').include('[data-story]').analyze()).violations).toEqual([]);
+  for (const key of ['Tab', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  await reader.hear(/radio, The scheduler/);
+  await page.keyboard.press('Enter');
+  await expect(tour.getByRole('button', { name: 'Next' })).toBeFocused();
+  await pressUntil('Enter', '5 of 13step 4');
+  await reader.hear(/The answer is “The controller manager”, not “The scheduler”/);
+
+  // A remote also skips a question whose options have the focus.
+  await pressUntil('PageUp', '5 of 13step 1');
+  await page.getByRole('radio', { name: 'The kubelet' }).press('PageDown');
+  await expect(tour.locator('small')).toHaveText('5 of 13step 2');
+  await page.reload();
+  await expect(tour.locator('small')).toHaveText('5 of 13step 1');
 });

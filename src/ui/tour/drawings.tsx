@@ -38,7 +38,7 @@ export function TourDrawing({ drawing }: { readonly drawing: Drawing }): ReactNo
   const scroller = useRef<HTMLDivElement>(null);
   // On a phone, the cards are stacked beyond the screen.
   useEffect(() => {
-    const current = scroller.current?.querySelector('[aria-current="true"], [data-tone="current"]');
+    const current = scroller.current?.querySelector('[aria-current="true"], div[data-tone="current"]');
     if (current) current.scrollIntoView({ block: 'nearest' });
     else scroller.current?.scrollTo({ top: 0 });
   }, [drawing]);

@@ -46,8 +46,11 @@ function Narration({ tour }: { readonly tour: Tour }): ReactNode {
     >
       <MiniMap places={slide?.places ?? STOPS[stop]?.places ?? []} />
       <div role="status" className={css.narration}>
-        <strong>{headingOf(state)}</strong> {command && <code translate="no">{command}</code>}
-        <div>{problem ?? text}</div>
+        {/* Replacing it as a whole makes screen readers speak a slide once. */}
+        <div key={index}>
+          <strong>{headingOf(state)}</strong> {command && <code translate="no">{command}</code>}
+          <div>{problem ?? text}</div>
+        </div>
       </div>
       <div className={css.controls}>
         <small>

@@ -52,7 +52,10 @@ export function StoryFrame<S extends Step>({ story, children }: Props<S>): React
   const heldStep = inside?.step;
   useEffect(() => {
     const find = (selector: string) => figure.current?.querySelector<HTMLElement>(selector);
-    const current = heldStep === undefined ? null : (find('[aria-current="step"]') ?? find('[data-tone="current"]'));
+    const current =
+      heldStep === undefined
+        ? null
+        : (find('[aria-current="step"]') ?? find('li[aria-current="true"], div[data-tone="current"]'));
     const scroller = figure.current?.parentElement;
     scroller?.scrollTo({ top: (current?.offsetTop ?? 0) - scroller.clientHeight / 2 });
   }, [heldStep]);
