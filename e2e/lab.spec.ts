@@ -1,4 +1,5 @@
 import { spawn, type ChildProcess } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Browser, type Locator, type Page } from '@playwright/test';
 import { unseal } from '../src/lib/sealed-text.ts';
@@ -30,13 +31,31 @@ touch notes
 ~~~
 `.replaceAll('~', '`');
 
+const QUESTION = `~~~predict choice
+What does ~touch~ print?
+- An error.
+  if: not succeeded "touch notes"
+- [x] Nothing.
+  if: succeeded "touch notes"
+~~~
+
+`.replaceAll('~', '`');
+
 let server: ChildProcess | undefined;
-test.afterAll(closeAllPages);
-test.afterAll(() => void server?.kill());
+test.afterEach(closeAllPages);
+test.afterEach(() => void server?.kill());
 
 const bar = (page: Page): Locator => page.getByRole('region', { name: 'Class', exact: true });
 const press = (page: Page | Locator, name: string) => page.getByRole('button', { name, exact: true }).click();
 const rowsOf = (teacher: Page): Locator => teacher.getByRole('region', { name: 'Students' }).locator('tbody tr');
+
+async function startClass(): Promise<{ own: string; link: string }> {
+  const flags = '--port 0 --class --class-address 127.0.0.1 --class-port 0 --kubeconfig'.split(' ');
+  server = spawn(process.execPath, ['scripts/start.mjs', ...flags, test.info().outputPath('kubeconfig')]);
+  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter its traffic)/);
+  const [, own = '', link = ''] = /Kubarium: (\S+)[^]*link: (\S+)/.exec(printed) ?? [];
+  return { own, link };
+}
 
 async function openPage(browser: Browser, address: string, sent: string[] = []): Promise<LessonPage> {
   const page = await (await browser.newContext()).newPage();
@@ -72,11 +91,8 @@ async function openCopy(teacher: Page): Promise<LessonPage> {
   return new LessonPage(await opened);
 }
 
-test('the teacher of a lab sees who is stuck, and nothing from outside the lab', async ({ browser }, info) => {
-  const flags = '--port 0 --class --class-address 127.0.0.1 --class-port 0 --kubeconfig'.split(' ');
-  server = spawn(process.execPath, ['scripts/start.mjs', ...flags, info.outputPath('kubeconfig')]);
-  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter its traffic)/);
-  const [, own = '', link = ''] = /Kubarium: (\S+)[^]*link: (\S+)/.exec(printed) ?? [];
+test('the teacher of a lab sees who is stuck, and nothing from outside the lab', async ({ browser }) => {
+  const { own, link } = await startClass();
   const sent: string[] = [];
   const { page: teacher, problems } = await openPage(browser, `${own}#${fragmentOf({ text: LESSON })}`);
   const [quick, stuck] = [await openPage(browser, link), await openPage(browser, link, sent)];
@@ -196,4 +212,49 @@ test('the teacher of a lab sees who is stuck, and nothing from outside the lab',
     await expect(rows).toHaveText([/^Seat 2WorkingStep 1 of ([2-9]|\d\d)/]);
   });
   expect([...problems, ...quick.problems, ...stuck.problems]).toEqual([]);
+});
+
+test('the teacher sees what the class predicts', async ({ browser }) => {
+  const { own, link } = await startClass();
+  const { page: teacher, problems } = await openPage(browser, `${own}#${fragmentOf({ text: LESSON })}`);
+  const student = await openPage(browser, link);
+
+  await test.step('the roster counts predictions, and is downloaded before it is discarded', async () => {
+    await press(teacher, 'Start a lab');
+    await startFromFile(teacher, LESSON.replace('```hint', `${QUESTION}$&`));
+    await join(student, '=1+1');
+    await student.answer('An error.');
+    const predictions = teacher.getByRole('region', { name: 'Predictions' });
+    await expect(predictions).toHaveText('What does touch print?An error. 1 undecided');
+    await student.type('touch notes');
+    await expect(predictions).toContainText('An error. 1 wrong');
+    await expect(teacher.getByText('Join at')).toContainText(await bar(teacher).locator('code').first().innerText());
+    expect((await new AxeBuilder({ page: teacher }).include('dialog').analyze()).violations).toEqual([]);
+    const saved = teacher.waitForEvent('download');
+    await press(teacher, 'Download CSV');
+    const csv = readFileSync(await (await saved).path(), 'utf8');
+    expect(csv).toContain(`"'=1+1","Done"`);
+    expect(csv).toContain('"1","What does touch print?","An error.","1","0","1"');
+  });
+
+  await test.step('after the lab, the class answers a question of the tour', async () => {
+    await press(teacher, 'End the lab');
+    await press(teacher, 'End it and discard the roster');
+    await teacher.evaluate(() => (location.hash = 'tour=architecture'));
+    const tour = teacher.getByRole('group', { name: 'The architecture in ten minutes' });
+    while (!(await tour.innerText()).includes('Make a prediction')) {
+      await press(tour, 'Next');
+      await expect(tour).toHaveAttribute('aria-busy', 'false');
+    }
+    await press(teacher, 'Ask the class to predict');
+    await bar(student.page).getByLabel('The scheduler').check();
+    await student.page.keyboard.press('Enter');
+    await expect(bar(teacher)).toContainText('1 answered');
+    await press(teacher, 'Reveal the counts');
+    await expect(bar(student.page)).toContainText('The scheduler 1');
+    await expect(bar(student.page)).not.toContainText("The run's answer");
+    for (const name of ['Skip', 'Next', 'Next']) await press(tour, name);
+    await expect(bar(student.page)).toContainText("The run's answer: The controller manager");
+  });
+  expect([...problems, ...student.problems]).toEqual([]);
 });

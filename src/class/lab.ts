@@ -41,7 +41,7 @@ export interface LabProgress {
 /** `failed`: the lesson couldn't be set up. `away`: the page is showing something other than the lab. */
 const ACTIVITIES = ['starting', 'working', 'done', 'failed', 'away'] as const;
 
-/** Everything that a student's page sends about a lab without being asked. */
+/** Apart from predictions, this is all that a student's page sends about a lab without being asked. */
 export interface LabReport {
   readonly name: string;
   readonly activity: (typeof ACTIVITIES)[number];
@@ -61,9 +61,31 @@ export interface LabRow {
   readonly isHandUp: boolean;
 }
 
+export interface LabPrediction {
+  /** The lesson's number in an assignment, and the question's number in that lesson. */
+  readonly item: number;
+  readonly number: number;
+  readonly question: string;
+  readonly guess: string;
+  /** Undefined until the student has seen their run's answer. */
+  readonly isRight: boolean | undefined;
+}
+
+export interface GuessCount {
+  readonly guess: string;
+  readonly count: number;
+  readonly right: number;
+  readonly wrong: number;
+}
+
+export interface PredictionCounts extends Pick<LabPrediction, 'item' | 'number' | 'question'> {
+  readonly guesses: readonly GuessCount[];
+}
+
 export interface LabRoster {
   readonly title: string;
   readonly rows: readonly LabRow[];
+  readonly predictions: readonly PredictionCounts[];
 }
 
 export interface PartRequest {

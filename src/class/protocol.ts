@@ -3,7 +3,8 @@ import { isObject } from '../lib/json.ts';
 import type { Micros } from '../sim/env.ts';
 import type { Input, Recording } from '../sim/session.ts';
 import { isCount, MAX_NAME_LENGTH, parseReport, plainText } from './lab.ts';
-import type { Lab, LabReport, LabRoster, PartRequest, RunPart } from './lab.ts';
+import type { Lab, LabPrediction, LabReport, LabRoster, PartRequest, RunPart } from './lab.ts';
+import { parsePrediction } from './predictions.ts';
 
 /** `meta` names the element that tells a page its role. The teacher connects to `leadPath` at the page's own server. */
 export const ClassNames = {
@@ -126,6 +127,7 @@ export type FromStudent =
   | { readonly t: 'answer'; readonly poll: number; readonly answer: Vote }
   | { readonly t: 'hand'; readonly isUp: boolean; readonly name: string }
   | { readonly t: 'report'; readonly lab: string; readonly report: LabReport }
+  | { readonly t: 'prediction'; readonly lab: string; readonly prediction: LabPrediction }
   | ({ readonly t: 'run-part' } & RunPart);
 
 export type Refusal = 'wrong-code' | 'locked' | 'full' | 'replaced' | 'bad-message' | 'too-fast';
@@ -183,6 +185,8 @@ export function parseFromStudent(text: string): FromStudent | undefined {
     return { t, isUp, name: plainText(name, MAX_NAME_LENGTH) };
   if (t === 'run-part' && isCount(request) && isCount(part) && isCount(parts) && typeof data === 'string')
     return { t, request, part, parts, data };
+  const prediction = parsePrediction(message['prediction']);
+  if (t === 'prediction' && typeof lab === 'string' && prediction !== undefined) return { t, lab, prediction };
   const report = parseReport(message['report']);
   return t === 'report' && typeof lab === 'string' && report !== undefined ? { t, lab, report } : undefined;
 }

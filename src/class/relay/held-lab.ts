@@ -1,4 +1,5 @@
-import type { Lab, LabProgress, LabReport, LabRow } from '../lab.ts';
+import type { Lab, LabPrediction, LabProgress, LabReport, LabRow, PredictionCounts } from '../lab.ts';
+import { countPredictions, MAX_PREDICTIONS, predictionKey } from '../predictions.ts';
 import { encode } from './held-run.ts';
 import { RunTransfer } from './run-transfer.ts';
 
@@ -9,6 +10,7 @@ interface Participant {
   readonly report: LabReport;
   /** Milliseconds by step, so that going back or reloading doesn't reset the time. */
   readonly elapsed: Map<string, number>;
+  readonly predictions: Map<string, LabPrediction>;
 }
 
 const stepKey = (progress: LabProgress | undefined): string => `${progress?.item}/${progress?.step}`;
@@ -37,7 +39,23 @@ export class HeldLab {
     this.#participants.set(seat, {
       report: { ...report, progress: report.progress ?? previous?.report.progress },
       elapsed: previous?.elapsed ?? new Map(),
+      predictions: previous?.predictions ?? new Map(),
     });
+  }
+
+  /** Only the first guess counts, because a student who restarts has seen the answer. Its verdict may follow later. */
+  predict(seat: number, prediction: LabPrediction): void {
+    const predictions = this.#participants.get(seat)?.predictions;
+    if (predictions === undefined) return;
+    const key = predictionKey(prediction);
+    const first = predictions.get(key);
+    const isNew = first === undefined && predictions.size < MAX_PREDICTIONS;
+    const awaitsVerdict = first?.guess === prediction.guess && first.isRight === undefined;
+    if (isNew || awaitsVerdict) predictions.set(key, prediction);
+  }
+
+  predictions(): PredictionCounts[] {
+    return countPredictions([...this.#participants.values()].flatMap(({ predictions }) => [...predictions.values()]));
   }
 
   forget(seat: number): void {

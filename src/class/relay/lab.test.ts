@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import { must } from '../../lib/assert.ts';
 import { MAX_PART_LENGTH, MAX_PARTS, parseReport, type LabProgress, type LabReport } from '../lab.ts';
+import { MAX_PREDICTIONS, parsePrediction } from '../predictions.ts';
 import { ClassNames, MAX_STUDENT_BYTES, type ToStudent, type ToTeacher } from '../protocol.ts';
 import { commonestError, ranked, reasonsOf, statusOf, stepCounts, STUCK_AFTER } from '../triage.ts';
 import { openClassroom, Peer, student, type Classroom } from './class.testing.ts';
@@ -10,6 +11,7 @@ import { HeldLab } from './held-lab.ts';
 
 const LAB = { id: 'a', title: 'Pods', kind: 'name', source: 'first-pod' } as const;
 const COUNTS = { item: 1, items: 1, step: 1, steps: 4, failures: 0, hints: 0, solutions: 0 };
+const PREDICTION = { item: 1, number: 1, question: 'What happens?', guess: 'Nothing', isRight: undefined };
 const working = (progress: Partial<LabProgress> = {}, name = ''): LabReport => ({
   name,
   activity: 'working',
@@ -94,6 +96,32 @@ it.each(['😀', '\ud800', '\u0001', '"'])('the longest report fits into a messa
   expect(Buffer.byteLength(JSON.stringify({ t: 'report', lab: 'a'.repeat(36), report }))).toBeLessThan(
     MAX_STUDENT_BYTES,
   );
+});
+
+it('counts each student’s first guess, with the verdict that follows it', () => {
+  const lab = new HeldLab(LAB, 0);
+  for (const [seat, guess] of ['Nothing', 'An error', 'An error'].entries()) {
+    lab.report(seat, working());
+    lab.predict(seat, { ...PREDICTION, guess });
+  }
+  lab.predict(1, { ...PREDICTION, guess: 'An error', isRight: false });
+  lab.report(1, { name: '', activity: 'away' });
+  lab.predict(1, { ...PREDICTION, guess: 'An error' });
+  for (const seat of [0, 1, 2]) lab.predict(seat, { ...PREDICTION, isRight: true });
+  expect(lab.predictions()[0]?.guesses).toEqual([
+    { guess: 'An error', count: 2, right: 0, wrong: 1 },
+    { guess: 'Nothing', count: 1, right: 1, wrong: 0 },
+  ]);
+  for (let number = 0; number < 4 * MAX_PREDICTIONS; number++) lab.predict(number % 2, { ...PREDICTION, number });
+  expect(lab.predictions()).toHaveLength(MAX_PREDICTIONS);
+});
+
+it('rejects a malformed prediction, and truncates a long one to fit into a message', () => {
+  expect(parsePrediction({ ...PREDICTION, guess: 1 })).toBeUndefined();
+  const text = '😀'.repeat(5_000);
+  const prediction = must(parsePrediction({ ...PREDICTION, question: text, guess: text }));
+  const message = JSON.stringify({ t: 'prediction', lab: 'a'.repeat(36), prediction });
+  expect(Buffer.byteLength(message)).toBeLessThan(MAX_STUDENT_BYTES);
 });
 
 it('ranks a silently stuck student right after the raised hands, even after a reload', () => {

@@ -114,7 +114,7 @@ export class Students {
     const rows = [...this.#all.values()].flatMap(
       (student) => lab.rowOf(student.seat, this.#present.has(student), this.#hands.get(student)) ?? [],
     );
-    return { title: lab.lab.title, rows };
+    return { title: lab.lab.title, rows, predictions: lab.predictions() };
   }
 
   /** An unknown ticket is no wrong try: after a restart, a whole class brings such tickets. */
@@ -159,6 +159,9 @@ export class Students {
         return;
       case 'report':
         if (message.lab === lab?.lab.id) lab.report(student.seat, message.report);
+        return;
+      case 'prediction':
+        if (message.lab === lab?.lab.id) lab.predict(student.seat, message.prediction);
         return;
       case 'run-part':
         return lab?.transfers.get(student.seat)?.receive(message);

@@ -1,11 +1,8 @@
 // The report as a file for a spreadsheet.
-import { cellOf } from '../../lib/csv.ts';
+import { csvText } from '../../lib/csv.ts';
 import { RESULTS, type Grade } from './grade.ts';
 import type { Report, Table } from './report.ts';
 import { roundPoints } from './scoring.ts';
-
-/** Excel reads a file without this mark in the system's old encoding. */
-const BYTE_ORDER_MARK = '\ufeff';
 
 export const gradeText = ({ kind, detail }: Grade): string => RESULTS[kind] + (detail === '' ? '' : ` (${detail})`);
 
@@ -13,8 +10,7 @@ export const gradeText = ({ kind, detail }: Grade): string => RESULTS[kind] + (d
 export function csvOf({ tables, problems }: Report, separator: ',' | ';' = ','): string {
   const unread = [['File', 'Problem'], ...problems.map(({ file, message }) => [file, message])];
   const blocks = [...tables.map((table) => linesOf(table, separator)), ...(problems.length > 0 ? [unread] : [])];
-  const texts = blocks.map((lines) => lines.map((cells) => `${cells.map(cellOf).join(separator)}\r\n`).join(''));
-  return BYTE_ORDER_MARK + texts.join('\r\n');
+  return csvText(blocks, separator);
 }
 
 function linesOf({ title, warning, lessons, rows, showsPoints, maxPoints }: Table, separator: string): string[][] {

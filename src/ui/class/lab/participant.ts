@@ -1,5 +1,13 @@
 import { create } from 'zustand';
-import { MAX_PART_LENGTH, parseReport, type Lab, type LabReport, type PartRequest } from '../../../class/lab.ts';
+import {
+  MAX_PART_LENGTH,
+  parseReport,
+  type Lab,
+  type LabPrediction,
+  type LabReport,
+  type PartRequest,
+} from '../../../class/lab.ts';
+import { parsePrediction, predictionKey } from '../../../class/predictions.ts';
 import { parseObject } from '../../../class/protocol.ts';
 import { assignmentId, parseAssignment } from '../../../course/homework/assignment.ts';
 import { must } from '../../../lib/assert.ts';
@@ -15,7 +23,7 @@ import { Player, usePlayer } from '../../lessons/player.ts';
 import type { Page } from '../../session/page.ts';
 import { useStudent, type StudentLink } from '../student-link.ts';
 import { useName } from '../student-parts.tsx';
-import { countHelp, stepProgress, type HelpCounts } from './progress.ts';
+import { countHelp, predictionsOf, stepProgress, type HelpCounts } from './progress.ts';
 import { packRun } from './run-copy.ts';
 import { lessonSource, loadLesson } from './source.ts';
 
@@ -44,6 +52,8 @@ interface Participation {
   readonly enrolment?: Enrolment | undefined;
   /** The last report that was sent. */
   readonly report?: LabReport | undefined;
+  /** Those that were sent, by `predictionKey`. */
+  readonly predictions?: Readonly<Record<string, LabPrediction>>;
   /** `earlier`: a lesson of the lab's assignment is open, but its run began outside the lab. */
   readonly showing?: 'lab' | 'earlier' | 'other';
   readonly isUnsaved?: boolean;
@@ -61,7 +71,7 @@ export function attendLabs(page: Page, link: StudentLink): void {
         true,
       );
     // The last report may have been lost with the connection.
-    if (status === 'in' && before.link !== 'in') useParticipation.setState({ report: undefined });
+    if (status === 'in' && before.link !== 'in') useParticipation.setState({ report: undefined, predictions: {} });
     if (wantedPart && JSON.stringify(wantedPart) !== JSON.stringify(before.wantedPart)) current()?.sendPart(wantedPart);
   });
   usePlayer.subscribe(({ player }) => player && current()?.adopt(player));
@@ -133,9 +143,25 @@ export class Participant {
     if (showing !== shown) useParticipation.setState({ showing });
     if (this.#player !== undefined) this.#save(this.#player, enrolment);
     const report = must(parseReport(this.#report()));
-    if (useStudent.getState().link !== 'in' || JSON.stringify(report) === JSON.stringify(sent)) return;
-    this.#link.send({ t: 'report', lab: this.lab.id, report });
-    useParticipation.setState({ report });
+    if (useStudent.getState().link !== 'in') return;
+    if (JSON.stringify(report) !== JSON.stringify(sent)) {
+      this.#link.send({ t: 'report', lab: this.lab.id, report });
+      useParticipation.setState({ report });
+    }
+    if (this.#player !== undefined) this.#sendPrediction(this.#player);
+  }
+
+  /** Sends at most one, so that catching up after a reload stays within the relay's rate limit. */
+  #sendPrediction(player: Player): void {
+    const { home, position } = player;
+    if (home === undefined || position === undefined) return;
+    const { predictions: sent = {} } = useParticipation.getState();
+    const prediction = predictionsOf(home.judge, position, player.state.getState().guesses)
+      .map((made) => must(parsePrediction({ ...made, item: indexOf(player) + 1 })))
+      .find((made) => JSON.stringify(made) !== JSON.stringify(sent[predictionKey(made)]));
+    if (prediction === undefined) return;
+    this.#link.send({ t: 'prediction', lab: this.lab.id, prediction });
+    useParticipation.setState({ predictions: { ...sent, [predictionKey(prediction)]: prediction } });
   }
 
   sendPart({ request, part }: PartRequest): void {

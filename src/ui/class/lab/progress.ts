@@ -1,9 +1,10 @@
-import type { LabProgress } from '../../../class/lab.ts';
+import type { LabPrediction, LabProgress } from '../../../class/lab.ts';
 import { RECENT_COMMANDS } from '../../../class/triage.ts';
 import { goalsOf } from '../../../course/goals.ts';
 import type { Judge } from '../../../course/judge.ts';
 import type { Step } from '../../../course/lesson.ts';
-import type { Help } from '../../lessons/place.ts';
+import { verdictOf } from '../../../course/verdict.ts';
+import type { Guesses, Help } from '../../lessons/place.ts';
 import type { Position } from '../../lessons/position.ts';
 
 const INTERRUPTED = 130;
@@ -39,6 +40,27 @@ export function stepProgress(judge: Judge, { index, step, stage, open }: Positio
     // The builder is one long step, so its older errors probably belong to goals that are met by now.
     ...lastError(isLadder ? commands.slice(-RECENT_COMMANDS) : commands),
   };
+}
+
+/** The student's guesses in one lesson, without the questions that they skipped. */
+export function predictionsOf(judge: Judge, position: Position, guesses: Guesses): Omit<LabPrediction, 'item'>[] {
+  const asked = judge.lesson.steps.flatMap(({ predictions }, step) =>
+    predictions.map((prediction) => ({ prediction, step })),
+  );
+  return asked.flatMap(({ prediction, step }, index) => {
+    const guess = guesses.get(prediction.name) ?? undefined;
+    if (guess === undefined || step > position.index) return [];
+    const isRevealed = step < position.index || position.stage === 'reveal';
+    const fact = isRevealed ? judge.results[step]?.facts[prediction.name] : undefined;
+    const normalized = typeof guess === 'number' || prediction.isOrdered ? guess : guess.toSorted();
+    const { guessed, isRight } = verdictOf(prediction, normalized, fact, (text) => judge.fill(text));
+    return {
+      number: index + 1,
+      question: withoutMarkdown(judge.fill(prediction.question)),
+      guess: withoutMarkdown(guessed),
+      isRight: fact === undefined ? undefined : isRight,
+    };
+  });
 }
 
 const withoutMarkdown = (text: string): string =>

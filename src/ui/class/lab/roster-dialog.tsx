@@ -4,10 +4,13 @@ import { commonestError, ranked, reasonsOf, STATUSES, statusOf, stepCounts } fro
 import { counted } from '../../../observe/selectors/words.ts';
 import css from '../class.module.css';
 import { Dialog } from '../../widgets/dialog.tsx';
+import { download } from '../../widgets/modal.tsx';
 import { toggleNames, useTeacher, type TeacherLink } from '../teacher-link.ts';
+import { ClassPredictions } from './class-predictions.tsx';
 import { COPY_ADDRESS } from './copy-bar.tsx';
 import styles from './lab.module.css';
 import { STATUS_LABELS, stepLabel } from './labels.ts';
+import { rosterCsv } from './roster-csv.ts';
 
 const COLUMNS = ['Student', 'Status', 'Step', 'Time', 'Unmet goal', 'Last error', 'Hints', 'Run'];
 
@@ -17,13 +20,18 @@ interface Props {
   readonly close: () => void;
 }
 
-export function RosterDialog({ lab: { title, rows }, link, close }: Props): ReactNode {
+export function RosterDialog({ lab, link, close }: Props): ReactNode {
+  const { title, rows, predictions } = lab;
+  const invitation = useTeacher((teacher) => teacher.invitation);
   const hidesNames = useTeacher((teacher) => teacher.hidesNames);
   const [isEnding, setEnding] = useState(false);
   const end = (): void => (isEnding ? link.send({ t: 'lab', lab: undefined }) : setEnding(true));
   return (
     <Dialog title={`Lab: ${title}`} className={styles.roster} close={close}>
-      <div className={styles.tools}>
+      <div
+        className={styles.tools}
+        onBlur={({ currentTarget, relatedTarget }) => currentTarget.contains(relatedTarget) || setEnding(false)}
+      >
         <button type="button" className={css.button} onClick={toggleNames}>
           {hidesNames ? 'Show names' : 'Hide names'}
         </button>
@@ -32,14 +40,25 @@ export function RosterDialog({ lab: { title, rows }, link, close }: Props): Reac
             Lower all hands
           </button>
         )}
-        <button type="button" className={css.button} onClick={end} onBlur={() => setEnding(false)}>
+        <button
+          type="button"
+          className={isEnding ? css.main : css.button}
+          onClick={() => download('kubarium-lab.csv', rosterCsv(lab), 'text/csv')}
+        >
+          Download CSV
+        </button>
+        <button type="button" className={css.button} onClick={end}>
           {isEnding ? 'End it and discard the roster' : 'End the lab'}
         </button>
         <button type="button" className={css.button} onClick={close}>
           Close
         </button>
       </div>
+      <p className={styles.join}>
+        Join at <b translate="no">{invitation?.address}</b> with the code <code translate="no">{invitation?.code}</code>
+      </p>
       <Summary rows={rows} />
+      <ClassPredictions predictions={predictions} />
       <div className={styles.students} role="region" aria-label="Students" tabIndex={0}>
         <table>
           <thead>
@@ -59,7 +78,7 @@ export function RosterDialog({ lab: { title, rows }, link, close }: Props): Reac
             ))}
           </tbody>
         </table>
-        {rows.length === 0 && <p>No students are here yet. Close the roster and choose Invite.</p>}
+        {rows.length === 0 && <p>No students are here yet.</p>}
       </div>
     </Dialog>
   );

@@ -106,7 +106,8 @@ function SharingTerms(): ReactNode {
     <>
       <p>
         Your teacher sees your name, whether you're in the lab, your step and time on it, your unmet goal, your last
-        error, and how much help you've used.
+        error, and how much help you've used. They can download this list. Your predictions are counted without your
+        name.
       </p>
       <p>
         They can also copy your lab run, with its commands, files, unsaved edits and answers, and show it without your
@@ -120,6 +121,7 @@ function SharingTerms(): ReactNode {
 }
 
 function SentReport({ report: { name, activity, progress } }: { readonly report: LabReport }): ReactNode {
+  const { predictions = {} } = useParticipation();
   const fields = {
     Name: name,
     Status: STATUS_LABELS[activity],
@@ -132,6 +134,9 @@ function SentReport({ report: { name, activity, progress } }: { readonly report:
       Hints: progress.hints,
       'Show me': progress.solutions,
     }),
+    Predictions: Object.values(predictions)
+      .map(({ guess }) => guess)
+      .join(' · '),
   };
   return (
     <table className={styles.sent}>
