@@ -57,6 +57,8 @@ test('a beginner looks up a term, and finds Apply and the course’s search on t
   const mayLoad = new Promise<void>((resolve) => (loadEditor = resolve));
   await page.route('**/monaco-*.js', (route) => mayLoad.then(() => route.continue()));
   await lesson.open('first-pod');
+  await expect(lesson.panel.getByRole('heading', { level: 3 })).toBeInViewport();
+  await expect(page.getByRole('main')).toBeHidden();
   for (let step = 0; step < 2; step++) {
     await lesson.press('Continue without a guess');
     await lesson.press('Next');

@@ -1,4 +1,5 @@
 import { createContext, use, useEffect, useRef, useState, type ReactNode } from 'react';
+import { isPhoneNow } from '../widgets/panes/phone.ts';
 import css from './lesson.module.css';
 
 /** The language of the open lesson's own texts. */
@@ -65,8 +66,8 @@ export function Sheet({ title, isOurs = false, buttons, news, children }: SheetP
   useEffect(() => {
     // A long text must not hide the question, its options or its button.
     const form = text.current?.querySelector('form');
-    if (!form) return undefined;
-    // On a phone, the lesson can be behind another tab.
+    // On a phone, that would scroll past the text that the question is about.
+    if (!form || isPhoneNow()) return undefined;
     const observer = new ResizeObserver(() => form.scrollIntoView({ block: 'nearest' }));
     observer.observe(form);
     return () => observer.disconnect();
