@@ -62,6 +62,17 @@ test('the inspector leaves the selection and the result of a fault in view', asy
     await expectInView(inspector, visitors);
   });
 
+  await test.step('a tooltip stays while the pointer is on it', async () => {
+    await page.getByRole('tab', { name: 'Present' }).hover();
+    const tip = page.locator('[data-radix-popper-content-wrapper]');
+    await expectInView(tip);
+    const { x, y, width, height } = await boxOf(tip);
+    await page.mouse.move(x + width / 2, y + height / 2, { steps: 5 });
+    await expect(tip).toBeVisible();
+    await page.mouse.move(0, 700, { steps: 3 });
+    await expect(tip).toHaveCount(0);
+  });
+
   await test.step('forced colours mark the chosen tab', async () => {
     await page.emulateMedia({ forcedColors: 'active' });
     await expect(page.getByRole('tab', { name: 'Machines' })).toHaveCSS('outline-style', 'solid');
