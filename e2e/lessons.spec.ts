@@ -52,7 +52,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
   await expect.poll(async () => (await statusOf(page)).running).toBe(false);
   await page.getByRole('button', { name: 'Power off' }).click();
   await target('machine:worker-2').hover();
-  await expect(page.locator('section[role="status"]', { hasText: 'Power off: ' })).not.toContainText(/NotReady|\d s\b/);
+  await expect(page.getByRole('heading', { name: 'Power off: ' }).locator('..')).not.toContainText(/NotReady|\d s\b/);
   await page.keyboard.press('Escape');
 
   await lesson.answer(5);

@@ -9,7 +9,7 @@ test('the opening answers its question and leads on', async ({ page }) => {
   await page.goto(OPENING);
   const story = page.getByRole('region', { name: 'story' });
   const outcome = page.getByRole('region', { name: 'outcome' });
-  await expect(story).toContainText('With the keyboard, press O');
+  await expect(story).toContainText('With the keyboard, press F6');
   await expect(page.getByRole('group', { name: 'requests' })).toHaveText('100% served');
   await pauseRun(page);
   await pasteLine(page, 'fault power-off worker-2');

@@ -49,7 +49,8 @@ export function Invitation(): ReactNode {
             notice?
             <span className={css.keys}>
               {' '}
-              With the keyboard, press O for Power off, Down Arrow until you reach {INVITED}, and then Enter.
+              With the keyboard, press F6 until you reach the map, Down Arrow until {INVITED}, then O for Power off, and
+              Enter.
             </span>
           </>
         ) : (
