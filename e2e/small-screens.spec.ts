@@ -107,6 +107,8 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
   await expect(lesson.terminal).toContainText('created');
   await expectAtBothSizes(page, target(page, 'machine:worker-1'), target(page, 'machine:worker-2'));
 
+  // The end of a step closes the inspector.
+  await lesson.waitFor('reveal');
   const scheduler = target(page, 'component:cp-1/kube-scheduler');
   await scheduler.tap();
   await button(page, 'Power off cp-1').tap();
