@@ -69,8 +69,9 @@ function parts(facts: Records): Slide[] {
       places: ['kubelet', 'kube-proxy'],
     },
     {
-      text: 'Add-ons complete the cluster, and run as ordinary Pods. Here, kindnet connects the Pods’ network, CoreDNS resolves names, and metrics-server measures the load.',
-      lit: spotlightPods(addOns),
+      text: 'Add-ons complete the cluster, and run as ordinary Pods. Here, the network plugin kindnet connects the Pods on all nodes, and CoreDNS lets them look up names.',
+      // The map has room for one add-on per control plane machine, and would highlight the whole machine for a hidden one.
+      lit: spotlightPods(addOns.filter(({ owner, node }) => owner === 'coredns' || !facts.world.members.has(node))),
       places: ['pods'],
     },
   ];
