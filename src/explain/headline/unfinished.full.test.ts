@@ -105,13 +105,15 @@ it('names the command that removed a part', async () => {
   expect((await run.until(/kube-proxy has been removed/)).origin?.command).toMatch(/delete daemonset/);
   await run.type('kubectl -n kube-system scale deployment coredns --replicas 0', 'sleep 8');
   expect((await run.until(/^DNS is down/)).origin?.command).toMatch(/--replicas 0/);
-  const removal = `for machine in cp-1; do ssh $machine sudo mv ${MANIFESTS}/kube-scheduler.yaml /root; done`;
+  const removal = `for machine in cp-1; do ssh $machine sudo mv ${MANIFESTS}/kube-scheduler.yaml /etc/kubernetes/; done`;
   await run.type(removal);
   expect((await run.until(/^No scheduler is available/)).origin?.command).toBe(removal);
   await run.type('sleep 2');
   expect(causeOf(run.headline)).toMatch(/^Cause: you removed the scheduler on cp-1 \(at/);
   await run.type('kubectl run late --image nginx:1.27');
   expect(asked(run, 'pod late')).toMatchObject({ bad: true, blame: 'evident', origin: { command: removal } });
+  await cluster.type(`ssh cp-1 sudo mv /etc/kubernetes/kube-scheduler.yaml ${MANIFESTS}/`);
+  expect(causeOf(run.headline) ?? run.text).toMatch(/^Cause: you removed the scheduler/);
 });
 
 it('can report each of these states without naming the missing part', () => {

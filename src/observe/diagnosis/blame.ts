@@ -96,7 +96,7 @@ function lastTyped(
       at <= to &&
       action.by === 'terminal' &&
       does(action.line) &&
-      (source === `${host}/sshd` || action.line.split(/[\s@]/).includes(host)),
+      (source === `${host}/sshd` || action.line.split(/[\s@;]/).includes(host)),
   );
   return history.causes.get(command?.id ?? '');
 }
