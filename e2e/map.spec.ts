@@ -248,6 +248,23 @@ test('the keyboard reaches and selects every part, and each has a name', async (
   }
 });
 
+test('single-key shortcuts can be turned off, and on again', async () => {
+  for (const [setting, view] of [
+    ['off', 'Machines'],
+    ['on', 'Apps'],
+  ] as const) {
+    await page.keyboard.press('Control+k');
+    await page
+      .getByRole('dialog')
+      .getByRole('option', { name: /single-key shortcuts/ })
+      .click();
+    await expect(page.getByText(`Single-key shortcuts are ${setting}.`).first()).toBeVisible();
+    await cluster.target('machine:worker-1').press('g');
+    await expect(page.getByRole('tab', { name: view })).toHaveAttribute('aria-selected', 'true');
+  }
+  await page.getByRole('tab', { name: 'Machines' }).click();
+});
+
 test('a zoomed map is reset by a button and a key, and fits again after a resize', async () => {
   const view = () => map().locator('.react-flow__viewport').getAttribute('style');
   const reset = page.getByRole('button', { name: /^Reset view/ });

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { recall, remember } from '../base/remembered.ts';
 import { isIn, keyOf, takeKeys, TEXT_FIELDS } from './keyboard.ts';
 import { typingOf } from './page-typing.ts';
 import { useCommandContext, useRegistry, type Command, type CommandContext } from './registry.ts';
@@ -7,6 +8,20 @@ import type { Meaning, Typing } from './typing.ts';
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock']);
 
 const isChord = (event: KeyboardEvent): boolean => event.ctrlKey || event.metaKey || event.altKey;
+
+let hasCharacterKeys = recall('character-keys') !== 'off';
+
+/** Dictated words arrive as key presses, and could otherwise inject faults (WCAG 2.1.4). */
+export const TOGGLE_CHARACTER_KEYS: Command = {
+  name: 'Turn single-key shortcuts on or off',
+  act({ run }) {
+    hasCharacterKeys = !hasCharacterKeys;
+    const setting = hasCharacterKeys ? 'on' : 'off';
+    const text = `Single-key shortcuts are ${setting}.`;
+    remember('character-keys', setting);
+    run.view.getState().set({ said: text, toast: { text, bad: false } });
+  },
+};
 
 /** Gives the commands their keys. Text fields keep their own keys, and typed words go to the terminal. */
 export function useShortcuts(): void {
@@ -18,7 +33,7 @@ export function useShortcuts(): void {
       if (isIn(event, '[data-target]')) end();
     };
     const stops = [
-      takeKeys('typing', (event) => isTyped(typing, event)),
+      takeKeys('typing', (event) => hasCharacterKeys && isTyped(typing, event)),
       takeKeys('mode', (event) => {
         const fields = commandOf(event)?.overrides;
         return fields !== undefined && isIn(event, fields) && press(context, event);
@@ -40,6 +55,7 @@ export function useShortcuts(): void {
 }
 
 function commandOf(event: KeyboardEvent): Command | undefined {
+  if (!hasCharacterKeys && event.key.length === 1 && !isChord(event)) return undefined;
   const key = keyOf(event);
   return key === undefined ? undefined : useRegistry.getState().find((command) => command.key === key);
 }

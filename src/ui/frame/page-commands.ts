@@ -1,7 +1,7 @@
 import { isIn } from '../commands/keyboard.ts';
 import { NEXT_PANE, usePaneKeys } from '../commands/pane-keys.ts';
 import { useCommands, type Command } from '../commands/registry.ts';
-import { useShortcuts } from '../commands/shortcuts.ts';
+import { TOGGLE_CHARACTER_KEYS, useShortcuts } from '../commands/shortcuts.ts';
 import { leaveCutaway, lookInside } from '../inside/open.ts';
 import { moveCamera } from '../machines/camera.ts';
 import { showBelief, showNextBelief } from '../machines/show-belief.ts';
@@ -91,6 +91,7 @@ const VIEW: readonly Command[] = [
   THEME,
   ...DOCK_COMMANDS,
   NEXT_PANE,
+  TOGGLE_CHARACTER_KEYS,
   {
     name: 'Ask Why? about the selection, or open Help',
     key: '?',
