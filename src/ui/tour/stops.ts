@@ -13,6 +13,7 @@ import { networkStory } from '../inside/network/model.ts';
 import { nodeStory } from '../inside/node/model.ts';
 import type { Records } from '../inside/parts/story.ts';
 import { schedulerStory } from '../inside/scheduler/model.ts';
+import { heartbeatOf } from '../machines/node-status.ts';
 import {
   APPLY,
   applyStep,
@@ -276,7 +277,11 @@ const election: Scene = {
 function result(facts: Records): Slide[] {
   const since = lastFaultAt(facts);
   const hasLeader = leaseHolder(facts.world, 'kube-controller-manager') !== undefined;
-  if (facts.world.now < since + 20 * SECOND || !hasLeader) return [];
+  // A kubelet whose connection led through the dead machine needs a while to reconnect.
+  const isReconnecting = [...facts.world.machines.values()].some(
+    ({ name, state }) => state === 'on' && heartbeatOf(facts.world, name, facts.world.now)?.isLate,
+  );
+  if (facts.world.now < since + 20 * SECOND || !hasLeader || isReconnecting) return [];
   const troubled = troubledVisits(facts);
   const late = troubled.filter(({ at }) => at > since).length;
   const actors = runningShopPods(facts).map(({ node, uid }) => ({ host: node, pod: uid }));

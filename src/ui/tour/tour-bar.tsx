@@ -36,6 +36,12 @@ function Narration({ tour }: { readonly tour: Tour }): ReactNode {
   useEffect(() => {
     if (question === undefined) next.current?.focus();
   }, [question]);
+  const close = (): void => {
+    tour.close();
+    requestAnimationFrame(() =>
+      document.querySelector<HTMLElement>('[aria-label="toolbar"] [aria-selected="true"]')?.focus(),
+    );
+  };
   return (
     <div
       className={`${bar.follow} ${css.tour} ${problem ? bar.bad : ''}`}
@@ -66,7 +72,7 @@ function Narration({ tour }: { readonly tour: Tour }): ReactNode {
           nextLabel={question ? 'Skip' : 'Next'}
         />
         {isAtEnd && <CommandButton command={AFTER_TOUR} className={css.lesson} />}
-        <button type="button" onClick={() => tour.close()}>
+        <button type="button" onClick={close}>
           Close
         </button>
       </div>
