@@ -60,7 +60,7 @@ function FittedMap({ size, isUpright, tools }: { size: Size; isUpright: boolean;
   const place = {
     left: (nodes.x + nodes.width) * scale,
     top: (nodes.y - HEADING / 2) * scale,
-    scale: scale < 0.7 ? scale : 1,
+    scale: scale < 0.72 ? scale : 1,
   };
   const toolbar = (reset?: ReactNode): ReactNode => (
     <div className={css.tools} style={place}>
