@@ -20,7 +20,9 @@ test('the opening answers its question and leads on', async ({ page }) => {
   await story.getByRole('button', { name: 'Skip the wait' }).click();
   await expect(story).toContainText(/worker-2 is off and NotReady/);
   await expect(outcome).toContainText(/The visitors .*noticed for \d+ seconds.*: \d+ requests failed/);
-  await expect(page.locator('[data-outcome-spoken]')).toContainText('The node controller noticed');
+  await expect(page.locator('[data-outcome-spoken]')).toContainText(
+    /The node controller noticed.*choose Skip the wait/,
+  );
   await outcome.getByRole('button', { name: 'Close the invitation' }).click();
   await expect(outcome).toHaveCount(0);
 

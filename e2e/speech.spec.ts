@@ -19,7 +19,7 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
     await press(page, 'F6', 'F6', 'F6');
     await hear(/^group, cp-1/);
     await press(page, 'o');
-    await hear(/Power off: choose a machine with the arrow keys/);
+    await hear(/Power off: the arrow keys choose a machine/);
     const hasArrived = () => worker.evaluate((element) => element === document.activeElement);
     for (let arrows = 0; arrows < 7 && !(await hasArrived()); arrows++) await press(page, 'ArrowDown');
     await hear(/Press Enter to apply Power off: cp-2/);
@@ -89,6 +89,7 @@ test("F6 leads from the terminal and the editor to a lesson's buttons", async ({
   const { hear } = await listen(page);
   await lesson.press('Continue without a guess');
   await lesson.waitFor('reveal');
+  await hear(/^polite: The answer is/);
   await press(page, '`');
   await hear(/Terminal input/);
   await press(page, 'F6', 'F6', 'F6');

@@ -33,7 +33,12 @@ function Defined({ term, text }: { readonly term: Term; readonly text: string })
           </span>
         </Tooltip.Trigger>
         <Tooltip.Portal>
-          <Tooltip.Content className={parts.tip} sideOffset={4} collisionPadding={8}>
+          <Tooltip.Content
+            aria-label={`${text}: ${term.definition}`}
+            className={parts.tip}
+            sideOffset={4}
+            collisionPadding={8}
+          >
             {term.definition}
           </Tooltip.Content>
         </Tooltip.Portal>

@@ -96,9 +96,5 @@ export function BootProgress(): ReactNode {
   const nodes = nodeMachines(machines, topology);
   const joined = nodes.filter(({ name }) => machineReady(world, name) !== '').length;
   if (joined === nodes.length || topology['bare'] === true) return null;
-  return (
-    <span className={css.progress}>
-      {joined} of {nodes.length} nodes have joined.
-    </span>
-  );
+  return <span className={css.progress}>{`${joined} of ${nodes.length} nodes have joined.`}</span>;
 }

@@ -5,12 +5,18 @@ import css from './headline-bar.module.css';
 import { PathButtons } from './invitation.tsx';
 import { useSpoken } from './use-spoken.ts';
 
+/** For screen readers, which know the status line's pane as "story". */
+const DIRECTIONS = {
+  question: '',
+  interim: 'To hear what becomes of them, choose Skip the wait in the story pane, which F6 reaches.',
+  answer: 'The button for your next step is in the story pane, which F6 reaches.',
+};
+
 /** Keeps the opening's question in view after the first fault, and then answers it. */
 export function OutcomeRow({ moment }: { readonly moment: Moment }): ReactNode {
   const outcome = useMemo(() => outcomeOfFaults(moment), [moment]);
   const stage = outcome === undefined ? 'question' : outcome.awaitsEviction ? 'interim' : 'answer';
-  const directions = stage === 'answer' && 'For your next step, press F6 until you reach the status line.';
-  const spoken = useSpoken(outcome?.id ?? '', sentences(outcome?.answer, outcome?.explanation, directions));
+  const spoken = useSpoken(outcome?.id ?? '', sentences(outcome?.answer, outcome?.explanation, DIRECTIONS[stage]));
   return (
     <>
       <section className={`${css.headline} ${css.outcome}`} aria-label="outcome" data-outcome={stage}>

@@ -1,9 +1,10 @@
-import type { ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import type { Judge, StepResult } from '../../course/judge.ts';
 import type { Guess, Prediction } from '../../course/lesson.ts';
 import { needsProof, verdictOf } from '../../course/verdict.ts';
 import { SECOND } from '../../sim/env.ts';
 import { useSlowNow } from '../session/use-world.ts';
+import { announce } from '../base/announce.ts';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
 import { guessOf, questionOf } from './predictions.ts';
@@ -66,12 +67,14 @@ export function Result(props: Props): ReactNode {
   const fill = (text: string): string => judge.fill(text);
   const verdict = guess === undefined || fact === undefined ? undefined : verdictOf(prediction, guess, fact, fill);
   const isTime = prediction.kind === 'when';
+  const sentence = sentenceOf(props, fact, verdict?.isRight === true);
+  useEffect(() => announce(sentence.replaceAll(/`|\*\*/g, '')), [sentence]);
   return (
     <div className={css.result} role="group" aria-label="result" data-right={verdict?.isRight}>
       <div className={css.asked}>
         <LessonText text={fill(prediction.question)} />
       </div>
-      <LessonText isOurs text={sentenceOf(props, fact, verdict?.isRight === true)} />
+      <LessonText isOurs text={sentence} />
       {prediction.isOrdered && verdict?.isRight === false && typeof guess === 'object' && typeof fact === 'object' && (
         <LessonText isOurs text={orderDifference(guess, fact)} />
       )}

@@ -41,10 +41,7 @@ export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | n
 
 function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
   const { label, accepts } = fault;
-  useEffect(
-    () => announce(`${label}: choose ${accepts} with the arrow keys, starting with Down. Escape cancels.`),
-    [label, accepts],
-  );
+  useEffect(() => announce(`${label}: the arrow keys choose ${accepts}, and Escape cancels.`), [label, accepts]);
   return (
     <p className={css.hint}>
       <Icon name={fault.icon} />

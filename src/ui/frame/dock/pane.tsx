@@ -45,7 +45,12 @@ export function Pane(props: PaneProps): ReactNode {
       className={`${css.pane} ${isLarge ? css.large : ''}`}
       style={{ gridArea: area }}
       data-side={area !== 'terminal' || undefined}
-      {...(front === 'records' && { 'data-records': true, 'data-pane': true, role: 'group', 'aria-label': 'records' })}
+      {...(front === 'records' && {
+        'data-records': true,
+        'data-pane': true,
+        role: 'group',
+        'aria-label': 'records pane',
+      })}
     >
       <PaneTabs {...props} front={front} />
       <div className={css.body} data-pane={front !== 'records' || undefined}>
