@@ -50,7 +50,7 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
             <Invitation />
           ) : (
             <>
-              <p title={text} className={headline.origin && css.long}>
+              <p data-says title={text} className={headline.origin && css.long}>
                 <strong>{headline.says}</strong> {rest} {headline.topic === 'boot' && <BootProgress />}
               </p>
               <Buttons headline={headline} readHeadline={() => read().headline} />
