@@ -1,4 +1,4 @@
-import { useEffect, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import type { Headline } from '../../explain/headline/headline.ts';
 import { isCalm } from '../../explain/headline/index.ts';
 import { machineReady } from '../../observe/model/pods.ts';
@@ -35,6 +35,14 @@ export function Invitation(): ReactNode {
   const isReady = useView((view) => view.example?.isReady === true);
   const isReturning = useIsReturning();
   const isPhone = useIsPhone();
+  const [usesKeyboard, setUsesKeyboard] = useState(false);
+  useEffect(() => {
+    const listener = (): void => {
+      if (document.activeElement?.matches(':focus-visible:not(input, textarea)')) setUsesKeyboard(true);
+    };
+    addEventListener('focusin', listener);
+    return () => removeEventListener('focusin', listener);
+  }, []);
   useEffect(() => {
     document.documentElement.toggleAttribute('data-invites', isReady);
     return () => document.documentElement.removeAttribute('data-invites');
@@ -47,7 +55,7 @@ export function Invitation(): ReactNode {
             This cluster serves a shop.{' '}
             <b>{isPhone ? `Tap ${INVITED}, then Power off.` : `Drag Power off onto ${INVITED}.`}</b> Will the visitors
             notice?
-            <span className={css.keys}>
+            <span className={css.keys} data-shown={usesKeyboard}>
               {' '}
               With the keyboard, press F6 until you reach the map, Down Arrow until {INVITED}, then O for Power off, and
               Enter.

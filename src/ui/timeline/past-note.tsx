@@ -17,6 +17,7 @@ export function PastNote(): ReactNode {
   return (
     <div className={css.past} role="group" aria-label="the past">
       <span
+        data-optional
         title={`${paused ? 'The live cluster is paused.' : 'The live cluster is still running.'}${packets ? '' : ' Packets from this moment are no longer stored.'}`}
       >
         {replaying && 'replaying, '}
