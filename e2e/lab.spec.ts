@@ -42,7 +42,8 @@ What does ~touch~ print?
 `.replaceAll('~', '`');
 
 let server: ChildProcess | undefined;
-test.afterEach(closeAllPages);
+test.beforeEach(closeAllPages);
+test.afterAll(closeAllPages);
 test.afterEach(() => void server?.kill());
 
 const bar = (page: Page): Locator => page.getByRole('region', { name: 'Class', exact: true });

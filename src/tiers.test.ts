@@ -58,6 +58,6 @@ it('no test hides behind an environment variable that no tier sets', () => {
 
 it('a spec that opens its own pages closes them', () => {
   const opening = inTiers.filter(({ text }) => /browser\.new(?:Page|Context)\(/.test(text));
-  const leaking = opening.filter(({ text }) => !/test\.after(?:All|Each)\(closeAllPages\)/.test(text));
+  const leaking = opening.filter(({ text }) => !text.includes('test.afterAll(closeAllPages)'));
   expect(leaking.map(({ path }) => path)).toEqual([]);
 });
