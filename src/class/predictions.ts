@@ -1,6 +1,7 @@
 // The predictions that students make during a lab. The teacher receives only their counts.
 import { isObject } from '../lib/json.ts';
 import { isCount, plainText, type LabPrediction, type PredictionCounts } from './lab.ts';
+import { groupBy } from '../lib/group-by.ts';
 
 const MAX_QUESTION_LENGTH = 300;
 const MAX_GUESS_LENGTH = 200;
@@ -25,12 +26,12 @@ export function parsePrediction(value: unknown): LabPrediction | undefined {
 
 /** The questions in lesson order, each with its most frequent guess first. */
 export function countPredictions(predictions: readonly LabPrediction[]): PredictionCounts[] {
-  const questions = groupBy(predictions, predictionKey).sort((a, b) => b.length - a.length);
+  const questions = [...groupBy(predictions, predictionKey).values()].sort((a, b) => b.length - a.length);
   return questions
     .slice(0, MAX_PREDICTIONS)
     .map((answers) => {
       const [{ item, number, question }] = answers;
-      const guesses = groupBy(answers, ({ guess }) => guess).map((same) => ({
+      const guesses = [...groupBy(answers, ({ guess }) => guess).values()].map((same) => ({
         guess: same[0].guess,
         count: same.length,
         right: same.filter(({ isRight }) => isRight === true).length,
@@ -39,15 +40,4 @@ export function countPredictions(predictions: readonly LabPrediction[]): Predict
       return { item, number, question, guesses: guesses.sort((a, b) => b.count - a.count) };
     })
     .sort((a, b) => a.item - b.item || a.number - b.number);
-}
-
-/** Node 20 has no `Map.groupBy`. */
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return [...groups.values()];
 }

@@ -7,7 +7,8 @@ import type { PodMarkText } from '../../observe/selectors/pod-marks.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
 import { statusFor, statusText } from '../selectors/pod-status.ts';
 import type { AppPod } from './model.ts';
-import { groupBy, type Entry, type Objects } from './objects.ts';
+import { type Entry, type Objects } from './objects.ts';
+import { groupBy } from '../../lib/group-by.ts';
 
 export interface PodSources {
   readonly world: World;

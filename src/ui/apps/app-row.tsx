@@ -6,7 +6,6 @@ import type { CallNote } from './calls.ts';
 import { Demands, useDetails } from './details.tsx';
 import type { Line, Note, Parent, Row } from './model.ts';
 import { nextRunOf } from '../../observe/selectors/next-run.ts';
-import { groupBy } from './objects.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
@@ -15,6 +14,7 @@ import type { StoredObject } from '../../observe/model/world.ts';
 import { objectAt, tint, useChoose } from './choose.ts';
 import { PodCell } from './pod-cell.tsx';
 import css from './rows.module.css';
+import { groupBy } from '../../lib/group-by.ts';
 
 interface Props {
   readonly row: Row;

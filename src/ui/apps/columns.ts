@@ -13,7 +13,8 @@ import { cutOffNodes } from '../../observe/selectors/links.ts';
 import { nodeNames, type MachineInfo } from '../stores/map-layout.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import type { AppPod, Column, Load } from './model.ts';
-import { groupBy, type Entry, type Objects } from './objects.ts';
+import { type Entry, type Objects } from './objects.ts';
+import { groupBy } from '../../lib/group-by.ts';
 
 /** Further machines share the last column. */
 export const MAX_COLUMNS = 24;

@@ -6,7 +6,8 @@ import { customOwner, definitionsIn, prefixOf, statusOf } from '../../observe/se
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { Note, Parent, Row } from './model.ts';
-import { byCreation, groupBy, ownerOf, type Objects } from './objects.ts';
+import { byCreation, ownerOf, type Objects } from './objects.ts';
+import { groupBy } from '../../lib/group-by.ts';
 
 /** These kinds carry traffic, so they are no rows. */
 const GATEWAY_KINDS = /^(?:gateways|gatewayclasses|httproutes)\.gateway\.networking\.k8s\.io$/;

@@ -69,14 +69,3 @@ export function ownerOf(stored: StoredObject): OwnerName | undefined {
 export function byCreation(a: Pick<Entry, 'createdAt' | 'key'>, b: Pick<Entry, 'createdAt' | 'key'>): number {
   return a.createdAt - b.createdAt || (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
 }
-
-export function groupBy<T>(all: readonly T[], keyOf: (one: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const one of all) {
-    const key = keyOf(one);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [one]);
-    else group.push(one);
-  }
-  return groups;
-}

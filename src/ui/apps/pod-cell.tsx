@@ -2,7 +2,6 @@ import { memo, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { fitName, type Density } from './arrangement.ts';
 import type { AppPod } from './model.ts';
-import { groupBy } from './objects.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { shownLoad } from '../selectors/pod-load.ts';
 import { statusParts, symptomOf } from '../selectors/pod-status.ts';
@@ -12,6 +11,7 @@ import { targetId } from '../stores/view-store.ts';
 import { tint, useChoose } from './choose.ts';
 import { Chips, labelTexts, useDetails } from './details.tsx';
 import css from './pods.module.css';
+import { groupBy } from '../../lib/group-by.ts';
 
 interface Props {
   readonly pods: readonly AppPod[];

@@ -4,7 +4,8 @@ import { colourOf, NO_COLOUR } from '../../observe/model/colours.ts';
 import type { World } from '../../observe/model/world.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { AppPod, Line, Row } from './model.ts';
-import { byCreation, groupBy, type Entry, type Objects } from './objects.ts';
+import { byCreation, type Entry, type Objects } from './objects.ts';
+import { groupBy } from '../../lib/group-by.ts';
 
 interface Sources {
   readonly world: World;

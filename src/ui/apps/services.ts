@@ -3,7 +3,8 @@ import { counted } from '../../observe/selectors/words.ts';
 import { readyEndpoints } from './app-pods.ts';
 import { podsOfRow, type Card, type Row, type ServiceCard } from './model.ts';
 import { labelsOf } from './notes.ts';
-import { groupBy, type Entry, type Objects } from './objects.ts';
+import { type Entry, type Objects } from './objects.ts';
+import { groupBy } from '../../lib/group-by.ts';
 
 /** A card for each Service. It stands beside the first row that it selects, else beside a row of its name, else alone. */
 export function serviceCards(objects: Objects, rows: readonly Row[], isShown: (namespace: string) => boolean) {

@@ -8,8 +8,7 @@ import { GoalMark } from './goal-list.tsx';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
 import { Button } from './parts.tsx';
-
-const spoken = (markdown: string): string => markdown.replaceAll(/`|\*\*/g, '');
+import { withoutMarkdown } from './without-markdown.ts';
 
 /** Goals that must all hold at once. The first unmet one shows its symptom, and keeps the answer behind Hint. */
 export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]; onHint?(): void }): ReactNode {
@@ -22,7 +21,7 @@ export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]
   const title = current?.words;
   // A note can quote a changing log line, so it is spoken only when the goal or the symptom's hint changes.
   const announce = useEffectEvent(() => {
-    if (current !== undefined) view.getState().say(`Next goal: ${title}. ${spoken(current.note)}`);
+    if (current !== undefined) view.getState().say(`Next goal: ${title}. ${withoutMarkdown(current.note)}`);
   });
   useEffect(() => announce(), [view, title, current?.hint]);
   useEffect(() => {
@@ -40,7 +39,7 @@ export function Ladder({ goals, onHint }: { readonly goals: readonly ShownGoal[]
   const showHint = (hint: string): void => {
     setHints([...hints, hint]);
     element.current?.focus();
-    view.getState().say(`Hint: ${spoken(hint)}`);
+    view.getState().say(`Hint: ${withoutMarkdown(hint)}`);
     // The hint and the diagnosis give the same answer, so together they count once.
     const { veil, hasAsked } = useGuide.getState();
     if (veil === 'symptoms') askForDiagnosis();

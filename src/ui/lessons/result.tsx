@@ -10,6 +10,7 @@ import { LessonText } from './lesson-text.tsx';
 import { guessOf, questionOf } from './predictions.ts';
 import { guessText, orderDifference, secondsText } from './question.ts';
 import { TimeScale, type Mark } from './time-scale.tsx';
+import { withoutMarkdown } from './without-markdown.ts';
 
 interface Props {
   readonly judge: Judge;
@@ -68,7 +69,7 @@ export function Result(props: Props): ReactNode {
   const verdict = guess === undefined || fact === undefined ? undefined : verdictOf(prediction, guess, fact, fill);
   const isTime = prediction.kind === 'when';
   const sentence = sentenceOf(props, fact, verdict?.isRight === true);
-  useEffect(() => announce(sentence.replaceAll(/`|\*\*/g, '')), [sentence]);
+  useEffect(() => announce(withoutMarkdown(sentence)), [sentence]);
   return (
     <div className={css.result} role="group" aria-label="result" data-right={verdict?.isRight}>
       <div className={css.asked}>

@@ -6,6 +6,7 @@ import type { Step } from '../../../course/lesson.ts';
 import { verdictOf } from '../../../course/verdict.ts';
 import type { Guesses, Help } from '../../lessons/place.ts';
 import type { Position } from '../../lessons/position.ts';
+import { withoutMarkdown } from '../../lessons/without-markdown.ts';
 
 const INTERRUPTED = 130;
 
@@ -62,9 +63,6 @@ export function predictionsOf(judge: Judge, position: Position, guesses: Guesses
     };
   });
 }
-
-const withoutMarkdown = (text: string): string =>
-  text.replace(/\\([!-/:-@[-`{-~])|\[([^[\]]*)\]\([^()]*\)|`|\*\*/g, '$1$2');
 
 /** Ctrl-C isn't an error, and neither is a silent failure such as `grep` without a match. */
 export function lastError(commands: readonly Command[]): Pick<LabProgress, 'command' | 'error' | 'failures'> {
