@@ -1,4 +1,5 @@
-const TEXTS = import.meta.glob<string>(['../../../docs/*.md', '../../../CHANGELOG.md'], {
+// Help has its own list of pages, so it leaves out the manual's index.
+const TEXTS = import.meta.glob<string>(['../../../docs/*.md', '!../../../docs/README.md', '../../../CHANGELOG.md'], {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -58,7 +59,7 @@ const REFERENCE = [
   'performance',
 ];
 
-/** The manual, grouped by reader as in the README. */
+/** The manual, grouped by reader as in docs/README.md. */
 export const SECTIONS: readonly HelpSection[] = [
   { heading: 'Getting started', pages: ['page', 'terminal', 'helm', 'faults'].map(manualPage) },
   {

@@ -66,7 +66,7 @@ import { MAX_PROCESSES } from '../../unix/shell/forks.ts';
 import { MAX_NESTING } from '../../unix/shell/interpreter.ts';
 import { CKA, CKAD, curriculumList, KCNA } from './curricula.testing.ts';
 import { lessonList } from './lesson-list.testing.ts';
-import { ALL_FILES, code, DOCS, matches, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
+import { ALL_FILES, code, DOCS, INDEX, matches, names, PAGE_FILES, readPage, table } from './pages.testing.ts';
 
 const MAX_WORDS = 34_000;
 
@@ -227,16 +227,24 @@ describe('the manual', () => {
     expect(words.length).toBeLessThanOrEqual(MAX_WORDS);
   });
 
-  it('has every page in Help and in the README', () => {
-    const inReadme = matches(readPage('../README.md'), /^\| \[.*?\]\(docs\/(.*?)\)/gm);
-    expect(PAGES.map(({ file }) => file)).toEqual([...inReadme, '../CHANGELOG.md']);
-    expect(inReadme.sort()).toEqual([...PAGE_FILES].sort());
+  it('has every page in Help and in its index', () => {
+    const inIndex = matches(readPage(INDEX), /^\| \[.*?\]\((.*?)\)/gm);
+    expect(PAGES.map(({ file }) => file)).toEqual([...inIndex, '../CHANGELOG.md']);
+    expect([...inIndex, INDEX].sort()).toEqual([...PAGE_FILES].sort());
   });
 
-  it('groups the pages the same way in Help and in the README', () => {
-    const inReadme = matches(readPage('../README.md'), /^\| (?:\*\*|\[)([^*\]]+)/gm);
+  it('groups the pages the same way in Help and in its index', () => {
+    const inIndex = matches(readPage(INDEX), /^\| (?:\*\*|\[)([^*\]]+)/gm);
     const inHelp = SECTIONS.flatMap(({ heading, pages }) => [heading, ...pages.map(({ title }) => title)]);
-    expect(inHelp).toEqual([...inReadme, 'Changelog']);
+    expect(inHelp).toEqual([...inIndex, 'Changelog']);
+  });
+
+  it('has its first pages in the README under their titles, with a link to the rest', () => {
+    const readme = readPage('../README.md');
+    const links = matches(readme, /^\| (\[.*?\))/gm);
+    expect(links).not.toEqual([]);
+    expect(PAGES.map(({ title, file }) => `[${title}](docs/${file})`)).toEqual(expect.arrayContaining(links));
+    expect(readme).toContain(`](docs/${INDEX})`);
   });
 
   it.each(ALL_FILES)('%s links to pages, headings and pictures that exist', (file) => {
@@ -269,7 +277,7 @@ describe('the manual', () => {
   });
 
   it('shows a valid recording', () => {
-    const [json] = matches(readPage('saved-runs.md'), /```json\n([^`]*)```/g);
+    const [json] = matches(readPage('design/links.md'), /```json\n([^`]*)```/g);
     expect(parseRecording(json).inputs).toHaveLength(1);
   });
 });

@@ -4,6 +4,9 @@ import { join } from 'node:path';
 
 export const DOCS = join(import.meta.dirname, '..', '..', '..', 'docs');
 
+/** Lists all other pages. */
+export const INDEX = 'README.md';
+
 export const PAGE_FILES: readonly string[] = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
 
 export const DEVELOPER_FILES: readonly string[] = [
