@@ -129,7 +129,7 @@ function parameters(): string {
     ['`etcdMembers`', `${limits.etcdMembers.join(', ')}, for external etcd`, `${etcdMembers}`],
     ['`zones`', limits.zones.join(', '), `${zones}`],
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
-    ['`bare`', '`true`: [machines without a cluster](builder.md#start-from-nothing)', '`false`'],
+    ['`bare`', '`true`: [machines without a cluster](kubeadm.md)', '`false`'],
     [
       '`placement`',
       '`workers`, `pool` (machines share Web Workers) or `in-thread`',
@@ -142,7 +142,8 @@ function parameters(): string {
     ['`build`', 'empty: opens [the builder](builder.md); combines with `version`', ''],
     ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
-    ['`exam`', '`ckad` or `cka`: a [practice exam](exam.md), whose tasks depend on `seed`', ''],
+    ['`exam`', '`ckad` or `cka`: a [practice exam](exam.md)', ''],
+    ['`draw`', "a whole number that fixes an exam's tasks; `seed` does too, but from a smaller CKA pool", 'random'],
     ['`attempt`', 'an assigned exam saved in this browser', ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
