@@ -3,7 +3,7 @@ import { kubeadm } from '../src/addons/kubeadm/kubeadm.ts';
 import { cloudControllerManager } from '../src/control-plane/cloud-controller-manager/cloud-controller-manager.ts';
 import { clusterAutoscaler } from '../src/addons/cluster-autoscaler/cluster-autoscaler.ts';
 import { coredns } from '../src/addons/coredns/coredns.ts';
-import { sshd } from '../src/os/sshd.ts';
+import { nsenter, sshd } from '../src/os/sshd.ts';
 import { kubeProxy } from '../src/node/kube-proxy/kube-proxy.ts';
 import { kubelet } from '../src/node/kubelet/kubelet.ts';
 import { containerd, imagePrograms } from '../src/cluster/image-programs.ts';
@@ -29,5 +29,6 @@ serveWorker({
     lateProgram(async () => (await import('../src/addons/metrics-server/metrics-server.ts')).metricsServer),
   ),
   'node-cache': withMounts(lateProgram(async () => (await import('../src/addons/coredns/node-cache.ts')).nodeCache)),
+  nsenter,
   sshd,
 });

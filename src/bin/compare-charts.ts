@@ -1,5 +1,5 @@
 // `npm run compare-charts -- FOLDER …`: renders every chart below these folders with real Helm and with Kubarium. It prints each
-// difference on stderr and a JSON summary on stdout, and exits with code 1 if a chart differs. docs/helm.md describes the method.
+// difference on stderr and a JSON summary on stdout, and exits with code 1 if a chart differs. docs/design/helm.md describes the method.
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';

@@ -12,7 +12,7 @@ import { loadBalancer } from '../infrastructure/load-balancer/load-balancer.ts';
 import { dashboard } from '../cli/gateway/dashboard.ts';
 import { gateway } from '../cli/gateway/gateway.ts';
 import { internet } from '../infrastructure/internet/internet.ts';
-import { sshd } from '../os/sshd.ts';
+import { nsenter, sshd } from '../os/sshd.ts';
 import { terminal } from '../cli/terminal/terminal.ts';
 import { cloudLoadBalancer } from '../infrastructure/cloud/cloud-load-balancer.ts';
 import { cloud } from '../infrastructure/cloud/cloud.ts';
@@ -54,6 +54,7 @@ export const programs: ProgramTable = {
     lateProgram(async () => (await import('../addons/metrics-server/metrics-server.ts')).metricsServer),
   ),
   'node-cache': withMounts(lateProgram(async () => (await import('../addons/coredns/node-cache.ts')).nodeCache)),
+  nsenter,
   registry,
   sshd,
   terminal,

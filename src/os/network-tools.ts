@@ -2,6 +2,7 @@ import type { Env, Tables, Traffic } from '../sim/env.ts';
 import { readAll } from '../unix/pipe.ts';
 import type { CommandTable } from '../unix/task.ts';
 import { conntrack } from './conntrack.ts';
+import { ipNetns } from './ip-netns.ts';
 import { ipRoute } from './ip-route.ts';
 import { iptables, iptablesRestore, iptablesSave } from './iptables.ts';
 import { checked, withCheckedOptions } from '../unix/commands/usage/checked.ts';
@@ -14,7 +15,7 @@ const IDLE_TARGETS = /^-j (?:CONNMARK|CT|LOG|NFLOG|NFQUEUE|NOTRACK|REDIRECT|SNAT
 /** Commands that show and change the network of a machine. */
 export const NETWORK_TOOLS: CommandTable = {
   conntrack,
-  ip: checked('ip', ipRoute),
+  ip: (task) => (task.argv[1] === 'netns' ? ipNetns : checked('ip', ipRoute))(task),
   ...withCheckedOptions({
     async iptables(task) {
       const { env, argv } = task;

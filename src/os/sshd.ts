@@ -6,13 +6,17 @@ import type { Env, Program } from '../sim/env.ts';
 import { serveHttp } from '../sim/net/http-server.ts';
 import type { Exchange } from '../sim/net/http.ts';
 import { findHost } from '../unix/commands/find-host.ts';
+import { podIp } from '../unix/commands/ip.ts';
+import { refuse } from '../unix/commands/refuse.ts';
+import { checked } from '../unix/commands/usage/checked.ts';
 import { FileSystem } from '../unix/file-system.ts';
 import { hostNameOf } from '../unix/host-name.ts';
 import { Channels, MACHINE_SHELL, RUN_PATH, type RunRequest } from '../unix/machine-shell.ts';
 import { PacedOutput, SCREEN_BURST, STREAM_BURST } from '../unix/paced-output.ts';
 import { Pipe, type Sink } from '../unix/pipe.ts';
+import { REPORT_PATH, serveReport, serveTasks, taskSocket } from '../unix/processes/task-server.ts';
 import { sh } from '../unix/shell/late.ts';
-import { runTask, Task, type Command, type CommandTable, type ContainerContext } from '../unix/task.ts';
+import { firstForkedPid, runTask, Task, type Command, type CommandTable, type ContainerContext } from '../unix/task.ts';
 import { interruptGroup } from '../unix/terminal/interrupt.ts';
 import { CONTROL_CHANNEL, CTRL_C } from '../unix/terminal/messages.ts';
 import { Terminal } from '../unix/terminal/terminal.ts';
@@ -24,14 +28,45 @@ import { SYSTEM_PROGRAMS } from './system-programs.ts';
 /** Runs the operator's command lines and login sessions on its machine. */
 export const sshd: Program = (env) => {
   configureAtBoot(env);
+  const sessions: Sessions = { contexts: new Set(), nextPid: firstForkedPid(env) };
   const handle = (exchange: Exchange): void => {
+    if (exchange.request.path === REPORT_PATH)
+      return serveReport([contextOf(env, false, sessions), ...sessions.contexts], exchange);
     if (exchange.request.path !== RUN_PATH) return exchange.respond(404, 'not found');
     const command = commandOf(exchange.request.body);
     if (command === undefined) return exchange.respond(400, 'the body must be {"command": "…"}');
-    run(env, exchange, command);
+    run(env, exchange, command, sessions);
   };
   for (const address of [`0.0.0.0:${Ports.ssh}`, MACHINE_SHELL])
     serveHttp(env, address, handle, { protocol: 'kubelet' });
+};
+
+/** All sessions take their PIDs from one counter, so that each can see and signal the others' processes. */
+interface Sessions {
+  readonly contexts: Set<ContainerContext>;
+  nextPid: number;
+}
+
+/** Runs the machine's programs for nsenter, with the address, host name and PIDs of other namespaces. */
+export const nsenter: Program = (env) => {
+  const { hostname, firstPid, inPod, cwd, env: vars } = env.args as unknown as EnteredArgs;
+  const machine = contextOf(env, true, { nextPid: firstPid ?? firstForkedPid(env) });
+  const commands = { ...machine.commands, ...(inPod && POD_NETWORK_COMMANDS) };
+  const context = { ...machine, hostname, firstPid, commands };
+  const serve = (exchange: Exchange): void => serveTasks(context, { vars: new Map(vars), cwd }, exchange);
+  serveHttp(env, taskSocket(env.name), serve, { protocol: 'cri' });
+};
+
+interface EnteredArgs extends Pick<ContainerContext, 'hostname' | 'firstPid'> {
+  readonly inPod: boolean;
+  readonly cwd: string;
+  readonly env: readonly (readonly [string, string])[];
+}
+
+const withoutPodTables: Command = (task) => refuse(task, "the tables of a Pod's network namespace. The machine has the rules.");
+const POD_NETWORK_COMMANDS: CommandTable = {
+  ip: checked('ip', podIp),
+  ...Object.fromEntries(['conntrack', 'iptables', 'iptables-restore', 'iptables-save'].map((name) => [name, withoutPodTables])),
 };
 
 function commandOf(body: string): RunRequest | undefined {
@@ -49,7 +84,7 @@ function commandOf(body: string): RunRequest | undefined {
   }
 }
 
-function run(env: Env, exchange: Exchange, request: RunRequest): void {
+function run(env: Env, exchange: Exchange, request: RunRequest, sessions: Sessions): void {
   const stream = exchange.start(200);
   const tty = request.input === 'terminal';
   let gone = false;
@@ -60,7 +95,11 @@ function run(env: Env, exchange: Exchange, request: RunRequest): void {
   const terminal = new Terminal(env, (event) => output.afterwards(() => send(JSON.stringify(event), CONTROL_CHANNEL)));
   const pipe = new Pipe(env);
   pipe.onStarved = () => terminal.report({ kind: 'read' });
-  const task: Task = new Task(contextOf(env, readsFiles(request)), {
+  // A session's background jobs can outlive it.
+  for (const old of sessions.contexts) if (old.tasks.size === 0) sessions.contexts.delete(old);
+  const context = contextOf(env, readsFiles(request), sessions);
+  sessions.contexts.add(context);
+  const task: Task = new Task(context, {
     argv: [request.command === '' ? '-bash' : 'bash'],
     vars: new Map(VARIABLES),
     cwd: request.cwd ?? '/root',
@@ -144,7 +183,7 @@ const VARIABLES: readonly (readonly [string, string])[] = [
   ['ETCDCTL_KEY', `${ETCD_PKI_DIRECTORY}/healthcheck-client.key`],
 ];
 
-function contextOf(env: Env, refreshes: boolean): ContainerContext {
+function contextOf(env: Env, refreshes: boolean, counter: Pick<Sessions, 'nextPid'>): ContainerContext {
   const fs = new FileSystem(env.disk, '', new Map(), []);
   const commands = { ...operatorCommands(installationOf, { addressOf: findHost }), ...SYSTEM_PROGRAMS };
   return {
@@ -156,6 +195,11 @@ function contextOf(env: Env, refreshes: boolean): ContainerContext {
     pidNamespace: 'host',
     commands: refreshes ? refreshing(env, commands) : commands,
     tasks: new Map(),
-    nextPid: 2,
+    get nextPid() {
+      return counter.nextPid;
+    },
+    set nextPid(pid) {
+      counter.nextPid = pid;
+    },
   };
 }

@@ -4,12 +4,12 @@ import { SFTP_SERVER } from '../cli/ssh/client.ts';
 import { programPath } from '../unix/built-in-programs.ts';
 import { cat } from '../unix/commands/files.ts';
 import { getent } from '../unix/commands/network.ts';
+import { LINUX_PROCESS_COMMANDS } from '../unix/commands/processes.ts';
 import { hostname } from '../unix/commands/system.ts';
 import { checked } from '../unix/commands/usage/checked.ts';
 import { lateCommand } from '../unix/late-command.ts';
 import { ownProgram } from '../unix/own-program.ts';
 import type { CommandTable } from '../unix/task.ts';
-import { MACHINE_PROCESS_COMMANDS } from './machine-processes.ts';
 import { SHUTDOWN_COMMANDS } from './shutdown.ts';
 
 const showHostName = checked('hostname', hostname);
@@ -17,8 +17,11 @@ const renameMachine = lateCommand(async () => (await import('./hostname.ts')).re
 
 /** The programs that administer a machine. */
 export const SYSTEM_PROGRAMS: CommandTable = {
-  ...MACHINE_PROCESS_COMMANDS,
+  ...LINUX_PROCESS_COMMANDS,
   ...SHUTDOWN_COMMANDS,
+  ctr: lateCommand(async () => (await import('./runtime-tools.ts')).ctr),
+  pstree: lateCommand(async () => (await import('./pstree.ts')).pstree),
+  runc: lateCommand(async () => (await import('./runtime-tools.ts')).runc),
   dmesg: lateCommand(async () => (await import('./journalctl.ts')).dmesg),
   dpkg: lateCommand(async () => (await import('./dpkg.ts')).dpkg),
   'dpkg-query': lateCommand(async () => (await import('./dpkg.ts')).dpkgQuery),

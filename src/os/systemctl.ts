@@ -5,7 +5,7 @@ import { formatRfc1123z, formatTime } from '../lib/time.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../lib/time.ts';
 import type { Micros } from '../sim/env.ts';
 import type { MachineState, ServiceAction, ServiceState } from '../sim/services.ts';
-import { commandLine } from '../unix/commands/processes.ts';
+import { commandOf } from '../unix/processes/table.ts';
 import { refuse } from '../unix/commands/refuse.ts';
 import { runChild } from '../unix/commands/run-child.ts';
 import { UNIT_FOLDERS } from '../sim/unit-file.ts';
@@ -194,7 +194,7 @@ function statusText(task: Task, machine: MachineState, service: ServiceState): s
         : `inactive (dead) ${when}`;
   const dropIns = unitFiles(task, name).filter((path) => path.endsWith('.conf'));
   const row = (label: string, text: string): string => `${label.padStart(11)}: ${text}\n`;
-  const children = machine.processes.filter(({ parent }) => parent === main?.pid);
+  const children = machine.processes.filter(({ parent, isolation }) => parent === main?.pid && isolation === undefined);
   return [
     `${state === 'running' ? '●' : state === 'waiting' ? '●' : '○'} ${name}.service - ${unit.description}\n`,
     row(
@@ -211,7 +211,7 @@ function statusText(task: Task, machine: MachineState, service: ServiceState): s
     main === undefined ? '' : row('CGroup', `/system.slice/${name}.service`),
     ...(main === undefined ? [] : [main, ...children]).map(
       (process, index, all) =>
-        `${' '.repeat(13)}${index === all.length - 1 ? '└' : '├'}─${process.pid} ${commandLine(process)}\n`,
+        `${' '.repeat(13)}${index === all.length - 1 ? '└' : '├'}─${process.pid} ${commandOf(process).join(' ')}\n`,
     ),
     '\n',
     ...entriesOf(machine, name, task.context.hostname)

@@ -12,6 +12,7 @@ import type {
   IpRoute,
 } from './basics.ts';
 import type { HostSpec } from './host-spec.ts';
+import type { Isolation } from './isolation.ts';
 import type { GroupSpec, Resources } from './resources.ts';
 import type { HostServices } from './services.ts';
 import type { TableChanges, Tables } from './tables.ts';
@@ -315,6 +316,9 @@ export interface ExecSpec {
   /** Ends with its parent, as processes of a pid namespace do. Default: it continues and may be adopted. */
   readonly withParent?: boolean;
   readonly cgroup?: GroupSpec;
+  readonly isolation?: Isolation | undefined;
+  /** The process runs no program and costs almost nothing. It only has a PID, and waits for a signal to end it. */
+  readonly passive?: boolean;
 }
 
 export interface ChildHandlers {

@@ -433,8 +433,7 @@ export function createEnd(
 }
 
 function exec(state: ProcessState, spec: ExecSpec, handlers: ChildHandlers | undefined): Child {
-  // A child's pid consists of its parent's digits and a number, so pids are unique on a host.
-  const pid = wrapPid(state.pid * 10_000 + state.nextId++);
+  const pid = spec.passive === true ? skippedPid(state) : childPid(state, state.nextId++);
   const entry: ChildState = {
     pid,
     name: spec.name,
@@ -449,6 +448,16 @@ function exec(state: ProcessState, spec: ExecSpec, handlers: ChildHandlers | und
     state.effects.push({ kind: 'exec', pid, spec, cause: state.cause });
   }
   return createChild(state, entry);
+}
+
+/** A child's pid consists of its parent's digits and a number, so pids are unique on a host. */
+const childPid = (state: ProcessState, id: number): number => wrapPid(state.pid * 10_000 + id);
+
+/** Takes a number that went to a timer or a socket. A new one would shift all later PIDs, which stored runs may name in commands. */
+function skippedPid(state: ProcessState): number {
+  for (let id = state.nextId - 1; id > 0; id--)
+    if (!state.children.has(childPid(state, id))) return childPid(state, id);
+  return childPid(state, state.nextId++);
 }
 
 export function createChild(state: ProcessState, entry: ChildState): Child {

@@ -1,4 +1,5 @@
 import type { ExitStatus, JsonObject, Micros, Signal } from './basics.ts';
+import type { Isolation } from './isolation.ts';
 
 /** A host's service manager, as `systemctl` and `journalctl` see it. */
 export interface HostServices {
@@ -42,6 +43,8 @@ export interface ServiceState {
 
 export interface HostProcess {
   readonly pid: number;
+  /** Address of the network namespace. */
+  readonly ip: string;
   /** 1: the service manager. */
   readonly parent: number;
   readonly name: string;
@@ -49,6 +52,10 @@ export interface HostProcess {
   readonly args: JsonObject;
   /** Wall-clock time. */
   readonly startedAt: Micros;
+  readonly isolation: Isolation | undefined;
+  readonly paused: boolean;
+  /** See `ExecSpec.passive`. */
+  readonly passive: boolean;
 }
 
 /** A TCP port on which a process of the host or of a pod accepts connections. */

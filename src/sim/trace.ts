@@ -3,6 +3,7 @@ import type { IpRoute, MessageLabel, Micros, ProcessId, Protocol, CloseReason } 
 import type { Outage } from './faults/outage.ts';
 import type { ClientNote, CredentialsNote, DiscoveryNote, DistrustNote, FileNote } from './failure-notes.ts';
 import type { HostSpec } from './host-spec.ts';
+import type { Isolation } from './isolation.ts';
 import type { LoadRecord, WorkNote } from './load-records.ts';
 import type { Tables } from './tables.ts';
 
@@ -48,6 +49,16 @@ export type KernelRecord =
       readonly ip: string;
       readonly parent?: ProcessId;
       readonly ownWorker: boolean;
+      readonly isolation?: Isolation;
+    }
+  /** A Pod's shim or pause process. 'stopped': the runtime ended it. 'killed': anyone else did. A power-off ends them without a record. */
+  | {
+      readonly kind: 'passive';
+      readonly process: ProcessId;
+      readonly state: 'started' | 'stopped' | 'killed';
+      readonly program: string;
+      readonly pid: number;
+      readonly isolation: Isolation | undefined;
     }
   | {
       readonly kind: 'process';
@@ -354,6 +365,8 @@ export type TraceNote =
       readonly uid: string;
       readonly node: string;
       readonly ip?: string;
+      readonly id?: string;
+      readonly hostname?: string;
       readonly state: 'ready' | 'gone';
     }
   | {

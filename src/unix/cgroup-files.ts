@@ -2,7 +2,9 @@
 import { CORES } from '../sim/hardware.ts';
 import { CGROUP_CONTROLLERS, CGROUP_MOUNT, cpuMaxText, MIN_WEIGHT, type ControlGroup } from './control-group.ts';
 
-const FILES: Readonly<Record<string, (group: ControlGroup, pids: readonly number[]) => string | number>> = {
+type Group = Pick<ControlGroup, 'limits' | 'usage'>;
+
+const FILES: Readonly<Record<string, (group: Group, pids: readonly number[]) => string | number>> = {
   'cgroup.controllers': () => CGROUP_CONTROLLERS,
   'cgroup.procs': (_, pids) => pids.join('\n'),
   'cgroup.type': () => 'domain',
@@ -22,6 +24,9 @@ const FILES: Readonly<Record<string, (group: ControlGroup, pids: readonly number
   'memory.swap.max': () => 0,
   'pids.current': (_, pids) => pids.length,
 };
+
+export const cgroupFiles = (group: Group, pids: readonly number[]): (readonly [name: string, text: string])[] =>
+  Object.entries(FILES).map(([name, make]) => [name, `${make(group, pids)}\n`]);
 
 const PREFIX = `${CGROUP_MOUNT}/`;
 

@@ -3,26 +3,26 @@ import type { CommandTable, Task } from './task.ts';
 
 /** BusyBox and Debian's base system both have these. */
 const EVERY_LINUX = `blkid blockdev cksum cmp comm dmesg dnsdomainname expand factor fgrep flock fold getopt hostid ionice link logger
-  login logname losetup mkfifo mknod mkswap mountpoint nice nsenter od passwd renice reset run-parts setsid sha512sum shred split stty su
+  login logname losetup mkfifo mknod mkswap mountpoint nice od passwd renice reset run-parts setsid sha512sum shred split stty su
   swapoff swapon taskset truncate tty umount unexpand unlink unshare who`;
 const BUSYBOX = `arp arping bc brctl bunzip2 bzip2 cal chpasswd cpio crond crontab dc deluser dos2unix fdisk fuser httpd ifdown ifup ipcalc
   lsmod lsof modprobe ping6 pstree reboot route sendmail strings syslogd traceroute tree unxz unzip xxd`;
 const DEBIAN = `apt-cache apt-key apt-mark base32 chage chattr chpasswd csplit dash dir dpkg dpkg-query findmnt fmt fsck getconf groupdel
-  iconv join ldconfig ldd locale lsattr lsblk lscpu lsns mkfs mkfs.ext4 numfmt perl prlimit resize2fs runuser script service stdbuf tput
+  iconv join ldconfig ldd locale lsattr lsblk lscpu mkfs mkfs.ext4 numfmt perl prlimit resize2fs runuser script service stdbuf tput
   update-alternatives userdel users wall whereis zgrep
   b2sum chrt chsh diff3 dircolors fstrim gpasswd groupmod lslocks lsmem mawk namei newgrp sdiff sha224sum sha384sum wipefs zdiff zless`;
 /** What a server has besides its base system, or gets with one `apt-get install`. */
 const SERVER = `add-apt-repository adduser arp bc bridge bzip2 crontab dmidecode ebtables emacs ethtool fdisk fuser gcc go groupadd host
-  htop iostat ip6tables ipset ipvsadm loginctl logrotate lsof make man mtr netplan networkctl nft nmap parted pip pip3 pstree resolvectl
+  htop iostat ip6tables ipset ipvsadm loginctl logrotate lsof make man mtr netplan networkctl nft nmap parted pip pip3 resolvectl
   route rsync screen sftp snap socat ssh-copy-id ssh-keygen ssh-keyscan strace strings sudoedit systemd-analyze systemd-run tcpdump tmux
   tracepath traceroute ufw unzip useradd usermod uuidgen vmstat w xxd xz zip
   last lastlog pmap pwdx tc visudo`;
 const BASH_BUILTINS = 'bg bind builtin caller compgen compopt disown enable fc suspend times';
-const CLUSTER_TOOLS = `aa-status ansible apparmor_parser argocd aws az cfssl cmctl cosign crio ctr eksctl falco flux gcloud istioctl k3d k3s k9s
-  kops kube-bench kubeseal kubesec kyverno linkerd microk8s nerdctl podman runc skaffold stern terraform trivy velero`;
+const CLUSTER_TOOLS = `aa-status ansible apparmor_parser argocd aws az cfssl cmctl cosign crio eksctl falco flux gcloud istioctl k3d k3s k9s
+  kops kube-bench kubeseal kubesec kyverno linkerd microk8s nerdctl podman skaffold stern terraform trivy velero`;
 /** The laptop lacks these. */
-const MACHINE_TOOLS = `apt apt-cache apt-get apt-mark conntrack containerd dmesg dpkg etcdutl hostnamectl iptables journalctl kubeadm kubelet
-  lsb_release modprobe service swapoff systemctl`;
+const MACHINE_TOOLS = `apt apt-cache apt-get apt-mark conntrack containerd ctr dmesg dpkg etcdutl hostnamectl iptables journalctl kubeadm kubelet
+  lsb_release lsns modprobe pstree runc service swapoff systemctl`;
 /** Machines lack these. */
 const LAPTOP_TOOLS = 'ab cloud docker fault htpasswd kind minikube visit';
 
@@ -31,7 +31,7 @@ const WAYS_OUT: readonly (readonly [names: string, advice: string])[] = [
   ['bg disown', 'End a command with & to run it in the background.'],
   ['cmp comm diff3 sdiff', 'Use diff instead.'],
   ['crond crontab', 'A CronJob runs commands on a schedule.'],
-  ['crio ctr nerdctl runc', 'Machines run containerd, and crictl shows its containers and images.'],
+  ['crio nerdctl', 'Machines run containerd, and crictl shows its containers and images.'],
   ['podman', "The laptop's docker builds images."],
   ['emacs sudoedit', 'Use vim or nano instead.'],
   ['ebtables ip6tables ipset ipvsadm nft ufw', 'On a machine, iptables shows and changes the rules.'],
@@ -50,6 +50,7 @@ const WAYS_OUT: readonly (readonly [names: string, advice: string])[] = [
   ['stern', 'Use kubectl logs -l LABEL --prefix -f instead.'],
   ['tc', "The laptop's fault command delays or drops packets."],
   ['tcpdump', 'The map shows the traffic, and the Messages panel lists it.'],
+  ['unshare', "Only the runtime creates namespaces here. Run a Pod, and enter its namespaces with a machine's nsenter."],
   ['bunzip2 bzip2 unxz unzip xz zip', 'Use tar and gzip instead.'],
   [CLUSTER_TOOLS, 'Use kubectl or helm if the guide offers that way, or else skip this step.'],
 ];

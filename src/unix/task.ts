@@ -83,8 +83,13 @@ export interface ContainerContext {
   readonly tasks: Map<number, Task>;
   /** Measures and limits what the processes use. The machine's own processes have none. */
   readonly group?: ControlGroup;
+  /** The PID of its first process, inside its PID namespace. Absent: its processes have the machine's PIDs. */
+  readonly firstPid?: number | undefined;
   nextPid: number;
 }
+
+/** The machine's PID for the first process that a container or sshd forks. The PIDs in between belong to other containers. */
+export const firstForkedPid = (env: Env): number => env.pid * 1_000;
 
 export interface Workload {
   readonly pod: string;
@@ -105,6 +110,10 @@ export interface TaskStart {
   readonly stderr: Sink;
   readonly tty: boolean;
   readonly parent?: Task;
+  /** The parent that listings show. A background job has one although it doesn't get that parent's signals. Default: `parent`. */
+  readonly forkedBy?: Task | undefined;
+  /** A subshell for one command. A real shell would replace it with that command, so listings leave it out. */
+  readonly isWrapper?: boolean;
   /** Default: the parent's. */
   readonly terminal?: Terminal | undefined;
 }
@@ -118,6 +127,8 @@ export class Task {
   readonly parent: Task | undefined;
   /** The first process of its line of parents. */
   readonly ancestor: Task;
+  readonly forkedBy: Task | undefined;
+  readonly isWrapper: boolean;
   /** `exec` replaces it. */
   argv: readonly string[];
   readonly vars: Map<string, string>;
@@ -148,6 +159,8 @@ export class Task {
     this.ancestor = start.parent?.ancestor ?? this;
     this.#throttle = throttles.get(context) ?? new Throttle(context.env);
     throttles.set(context, this.#throttle);
+    this.forkedBy = start.forkedBy ?? start.parent;
+    this.isWrapper = start.isWrapper === true;
     this.argv = start.argv;
     this.vars = new Map(start.vars);
     this.cwd = start.cwd;
@@ -333,13 +346,23 @@ export class Task {
     this.context.group?.forked();
   }
 
+  /** Gives the task a fresh view of /proc if these words or its working directory lead there. Undefined: there is nothing to wait for. */
+  refreshProc(words: readonly string[]): Promise<void> | undefined {
+    if (!PROCESS_PATH.test(this.cwd) && !words.some((word) => PROCESS_PATH.test(word))) return undefined;
+    return this.wait(this.env.load(() => import('./processes/proc-files.ts'))).then(({ mountProc }) => mountProc(this));
+  }
+
   /** Waits until the task is killed, as servers do. */
   forever(): Promise<never> {
     return this.wait(this.env.deferred<never>().promise);
   }
 }
 
-const HARMLESS: ReadonlySet<SignalName> = new Set(['CHLD', 'CONT', 'WINCH', 'STOP']);
+/** Files that describe processes. Reading them takes requests to the machine's containers, so only commands that name one see them. */
+const PROCESS_PATH =
+  /(?:^|=)\/?(?:proc(?:\/?$|\/(?:\d+|self|[*?[][^/]*)(?:$|\/(?!fd\/)))|(?:var\/)?run\/netns|sys\/fs\/cgroup\/kubepods\.slice)/;
+
+export const HARMLESS: ReadonlySet<SignalName> = new Set(['CHLD', 'CONT', 'WINCH', 'STOP']);
 
 /** The result of a search for a program. */
 export type Lookup = { readonly command: Command; readonly file?: string } | { readonly error: string };
@@ -417,6 +440,8 @@ const fileCommand =
 export async function runTask(task: Task, command: Command): Promise<number> {
   let code: number;
   try {
+    const refreshing = task.isWrapper ? undefined : task.refreshProc(task.argv);
+    if (refreshing !== undefined) await refreshing;
     code = (await command(task)) & 255;
   } catch (error) {
     code = await exitCodeAfter(task, error);

@@ -3,17 +3,11 @@ import { CONNTRACK_MAX, CORES, MEMORY_SIZE, KERNEL_RELEASE, PID_MAX } from '../s
 import { machineUsage } from './control-group.ts';
 import { isModuleLoaded } from './kernel-settings.ts';
 import { uuidText } from '../lib/uuid.ts';
-import { processStatus } from './process-status.ts';
 import type { Task } from './task.ts';
 import { FileError, WriteError } from './file-system.ts';
 
-/** Files that the kernel provides in /proc, /sys and /dev, and the container's own name. */
+/** Files that the kernel provides in /proc, /sys and /dev, and the container's own name. `processes/proc-files.ts` has /proc/PID. */
 export function virtualFile(task: Task, path: string): string | undefined {
-  const pid = /^\/proc\/(self|\d+)\/status$/.exec(path)?.[1];
-  if (pid !== undefined) return processStatus(task, pid);
-  const [, subject, file = ''] = /^\/proc\/(self|\d+)\/(cmdline|comm|environ)$/.exec(path) ?? [];
-  const other = subject === 'self' ? task : task.context.tasks.get(Number(subject));
-  if (other !== undefined) return OF_PROCESS[file]?.(other);
   const parameter = parameterAt(path);
   if (parameter !== undefined) return parameterOf(task, parameter);
   const make = Object.hasOwn(FILES, path) ? FILES[path] : undefined;
@@ -141,13 +135,6 @@ function parameterOf(task: Task, key: string): string | undefined {
 
 type Make = (task: Task) => string | undefined;
 
-/** Files in /proc/PID. */
-const OF_PROCESS: Readonly<Record<string, Make>> = {
-  cmdline: ({ argv }) => argv.map((word) => `${word}\0`).join(''),
-  comm: ({ argv }) => `${(argv[0] ?? '').replace(/^.*\//, '').slice(0, 15)}\n`,
-  environ: ({ vars }) => [...vars].map(([name, value]) => `${name}=${value}\0`).join(''),
-};
-
 /** Every process is in its machine's user namespace. */
 const HOST_ID_MAP = '         0          0 4294967295\n';
 
@@ -171,7 +158,6 @@ const FILES: Readonly<Record<string, Make>> = {
       `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`;
     return `${row('MemTotal', total)}${row('MemFree', free)}${row('MemAvailable', available)}${row('Buffers', 0)}${row('Cached', cached)}${row('SwapTotal', 0)}${row('SwapFree', 0)}`;
   },
-  '/proc/self/cgroup': ({ context }) => (context.group === undefined ? '0::/user.slice\n' : '0::/\n'),
   '/proc/self/gid_map': () => HOST_ID_MAP,
   '/proc/self/uid_map': () => HOST_ID_MAP,
   '/proc/swaps': () => 'Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority\n',

@@ -86,6 +86,10 @@ export interface PodSandboxConfig {
   readonly logDirectory: string;
   /** Uses the node's own address instead of one from the pod CIDR. */
   readonly hostNetwork: boolean;
+  /** The Pod joins these namespaces of the machine. */
+  readonly hostPid?: boolean | undefined;
+  readonly hostIpc?: boolean | undefined;
+  readonly cgroupParent?: CgroupParent;
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
   /** The limit of the Pod's cgroup, in bytes. */
@@ -113,6 +117,8 @@ export interface PodSandbox {
   readonly annotations: Readonly<Record<string, string>>;
   readonly ip?: string;
   readonly hostNetwork: boolean;
+  /** It isn't ready because its pause process has ended, but it keeps its network until StopPodSandbox. */
+  readonly needsStop?: true;
 }
 
 /** Credentials for a registry (AuthConfig). */
@@ -202,6 +208,20 @@ export interface ContainerStatus extends Container {
   /** Ids of the images in its volumes. */
   readonly mountedImages?: readonly string[];
 }
+/** The part of containerd's verbose status that Kubarium has. */
+export interface RuntimeInfo {
+  readonly sandboxID?: string;
+  /** On the machine. 0: the process isn't running. */
+  readonly pid: number;
+  readonly runtimeType: string;
+  readonly runtimeSpec?: {
+    readonly linux: {
+      readonly cgroupsPath: string;
+      /** A namespace without a path is new. The machine's aren't listed. */
+      readonly namespaces: readonly { readonly type: string; readonly path?: string }[];
+    };
+  };
+}
 export interface ContainerStats {
   readonly attributes: Pick<Container, 'id' | 'metadata' | 'labels' | 'annotations'>;
   /** `timestamp`: nanoseconds of the machine's uptime. */
@@ -272,7 +292,10 @@ export interface CriMethods {
   };
   stopPodSandbox: { request: { readonly podSandboxId: string }; response: Record<string, never> };
   removePodSandbox: { request: { readonly podSandboxId: string }; response: Record<string, never> };
-  podSandboxStatus: { request: { readonly podSandboxId: string }; response: { readonly status: PodSandbox } };
+  podSandboxStatus: {
+    request: { readonly podSandboxId: string; readonly verbose?: boolean };
+    response: { readonly status: PodSandbox; readonly info?: RuntimeInfo };
+  };
   listPodSandbox: {
     request: { readonly podUid?: string; readonly state?: PodSandboxState };
     response: { readonly items: readonly PodSandbox[] };
@@ -304,7 +327,10 @@ export interface CriMethods {
     request: { readonly podSandboxId?: string; readonly state?: ContainerState };
     response: { readonly containers: readonly Container[] };
   };
-  containerStatus: { request: { readonly containerId: string }; response: { readonly status: ContainerStatus } };
+  containerStatus: {
+    request: { readonly containerId: string; readonly verbose?: boolean };
+    response: { readonly status: ContainerStatus; readonly info?: RuntimeInfo };
+  };
   listContainerStats: {
     request: { readonly podSandboxId?: string };
     response: { readonly stats: readonly ContainerStats[] };

@@ -60,6 +60,7 @@ const commands: Readonly<Record<string, Command>> = {
   exec: { about: 'Run a command in a running container', run: exec },
   images: { about: 'List images', run: images },
   inspect: { about: 'Display the status of one or more containers', run: inspect },
+  inspectp: { about: 'Display the status of one or more pods', run: inspectp },
   logs: { about: 'Fetch the logs of a container', run: logs },
   pods: { about: 'List pods', run: pods },
   ps: { about: 'List containers', run: ps },
@@ -90,7 +91,7 @@ export async function crictl(argv: readonly string[], io: CrictlIo): Promise<num
   // An invalid expression matches no name.
   const named = regexpOf(name === 'ps' || name === 'pods' ? (takeValue(rest, '--name') ?? '') : '') ?? /(?!)/;
   const tail = name === 'logs' ? Number(takeValue(rest, '--tail') ?? Infinity) : Infinity;
-  const valueOf = (flag: string): string | undefined => (name === 'inspect' ? takeValue(rest, flag) : undefined);
+  const valueOf = (flag: string): string | undefined => (name.startsWith('inspect') ? takeValue(rest, flag) : undefined);
   const format = { output: valueOf('--output') ?? 'json', template: valueOf('--template') ?? '' };
   const isExec = name === 'exec';
   const first = rest.findIndex((word) => !word.startsWith('-'));
@@ -113,8 +114,8 @@ export function takeValue(words: string[], flag: string): string | undefined {
   return word === flag ? next : word.slice(flag.length + 1);
 }
 
-async function rpc<M extends keyof CriMethods>(
-  io: CrictlIo,
+export async function rpc<M extends keyof CriMethods>(
+  io: Pick<CrictlIo, 'runtime' | 'endpoint'>,
   method: M,
   request: CriMethods[M]['request'],
 ): Promise<CriMethods[M]['response']> {
@@ -304,8 +305,15 @@ async function sandboxNamed(io: CrictlIo, id: string | undefined): Promise<PodSa
 
 async function inspect({ io, args, format }: Call): Promise<void> {
   const container = await containerNamed(io, args[0]);
-  const { status } = await rpc(io, 'containerStatus', { containerId: container.id });
-  io.stdout(`${formatted({ status: { ...status, image: { image: status.image } } }, format)}\n`);
+  const { status, info } = await rpc(io, 'containerStatus', { containerId: container.id, verbose: true });
+  io.stdout(`${formatted({ info, status: { ...status, image: { image: status.image } } }, format)}\n`);
+}
+
+async function inspectp({ io, args, format }: Call): Promise<void> {
+  const sandbox = await sandboxNamed(io, args[0]);
+  const { status, info } = await rpc(io, 'podSandboxStatus', { podSandboxId: sandbox.id, verbose: true });
+  const { ip = '', needsStop: _needsStop, hostNetwork: _hostNetwork, ...rest } = status;
+  io.stdout(`${formatted({ info, status: { ...rest, network: { ip } } }, format)}\n`);
 }
 
 function formatted(value: object, { output, template }: Call['format']): string {

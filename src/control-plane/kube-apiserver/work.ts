@@ -1,4 +1,4 @@
-// The CPU and the memory of requests. docs/load.md has the sources of the costs.
+// The CPU and the memory of requests. docs/design/simulation.md has the sources of the costs.
 import { MILLISECOND, SECOND, type Env, type Micros } from '../../sim/env.ts';
 import { CORES } from '../../sim/hardware.ts';
 import { computeRequest, type RequestCost } from '../../sim/request-cost.ts';

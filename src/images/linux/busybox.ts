@@ -2,6 +2,7 @@ import { FILE_COMMANDS } from '../../unix/commands/files.ts';
 import { FILTER_COMMANDS } from '../../unix/commands/filters.ts';
 import { vi } from '../../unix/commands/late-editors.ts';
 import { CURL_COMMANDS, getent, NETWORK_COMMANDS } from '../../unix/commands/network.ts';
+import { LINUX_PROCESS_COMMANDS } from '../../unix/commands/processes.ts';
 import { SYSTEM_COMMANDS } from '../../unix/commands/system.ts';
 import type { CommandTable } from '../../unix/task.ts';
 import { lateCommand } from '../../unix/late-command.ts';
@@ -66,9 +67,9 @@ export const DEBIAN_COMMANDS: CommandTable = {
   ...ACCOUNT_COMMANDS,
   ...SHADOW_COMMANDS,
   ...CURL_COMMANDS,
+  ...LINUX_PROCESS_COMMANDS,
   bash: sh,
   getent,
-  ps: lateCommand(async () => (await import('../../unix/commands/procps.ts')).ps),
   tar: lateCommand(async () => (await import('../../unix/commands/archive.ts')).gnuTar),
   ...managers('apk', 'apt', 'apt-get', 'dnf', 'microdnf', 'yum'),
 };

@@ -361,7 +361,7 @@ export async function killPod(
   for (const name of [...sidecars].reverse())
     for (const container of running) if (nameOf(container) === name) await stop(container);
   for (const sandbox of status.sandboxes) {
-    if (sandbox.state !== 'SANDBOX_READY') continue;
+    if (sandbox.state !== 'SANDBOX_READY' && sandbox.needsStop !== true) continue;
     noteStep(kubelet.env, pod, 'StopPodSandbox');
     await kubelet.cri.call('stopPodSandbox', { podSandboxId: sandbox.id }, UNLIMITED);
   }

@@ -1,4 +1,5 @@
 import { MILLISECOND, type Env } from '../../sim/env.ts';
+import { namespacesOf } from '../../sim/isolation.ts';
 import type { ContainerArgs } from './container/container.ts';
 import { toJson, type Containers } from './containers.ts';
 
@@ -19,10 +20,14 @@ export function isComponent(containers: Containers, id: string): boolean {
 
 /** Starts a process that runs commands of a component's image beside the component. */
 export async function startTools(env: Env, containers: Containers, id: string): Promise<Runner> {
-  const { args, ip } = await containers.prepare(containers.must(id));
+  const record = containers.must(id);
+  const { args, ip } = await containers.prepare(record);
+  const { pid = 0, isolation: main } = record;
+  const firstPid = main?.innerPid && main.innerPid + 1;
+  const isolation = main && { ...main, joins: namespacesOf(pid, main), innerPid: firstPid };
   const name = `${id}-${env.random.hex(8)}`;
-  const own: ContainerArgs = { ...args, argv: [], program: `components/${args.program}` };
-  const child = env.exec({ program: 'components', name, args: toJson(own), ip, withParent: true });
+  const own: ContainerArgs = { ...args, argv: [], program: `components/${args.program}`, firstPid };
+  const child = env.exec({ program: 'components', name, args: toJson(own), ip, isolation, withParent: true });
   const release = (): void => child.kill('SIGKILL');
   const forget = containers.onExit(id, release);
   child.on({ exit: forget });

@@ -27,9 +27,8 @@ import { distributionOf } from '../../unix/distribution.ts';
 import { FileSystem, makeHostDirectory, type MountPoint } from '../../unix/file-system.ts';
 import type { ComponentFiles } from '../../unix/mounts.ts';
 import { isMark } from '../../unix/layers.ts';
-import { forgetRoot, shareRoot } from '../../unix/process-roots.ts';
 import type { ImageStore } from './image-store.ts';
-import { mountPoints, unpack } from './image-volumes.ts';
+import { mountPoints } from './image-volumes.ts';
 import type { ImageFamily } from '../../oci/image.ts';
 import { contentFiles, originOf, workerProgram } from '../../oci/catalogue.ts';
 import { announcedPorts } from '../../oci/stand-in-notice.ts';
@@ -37,13 +36,15 @@ import type { Logs } from './logs.ts';
 import { decodeContainer, RecordStore, type ContainerRecord } from './records.ts';
 import type { Sandboxes } from './sandboxes.ts';
 import { simulationOf, workloadOf } from './simulation.ts';
-import { idleMemory, inheritedMemory, initMemoryProblem } from './memory.ts';
+import { idleMemory, inheritedMemory, initMemoryProblem, programOf } from './memory.ts';
 import { fileName, profileProblem, startProblem } from './start-checks.ts';
 import { Ids } from './ids.ts';
+import { containerIsolation } from './isolation.ts';
 
-/** Time to create a container's snapshot and start its shim. */
+/** Time to create a container's snapshot and task. */
 const CREATE_TIME = 20 * MILLISECOND;
 const START_TIME = 60 * MILLISECOND;
+const UNKNOWN_EXIT_CODE = 255;
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 interface Parts {
@@ -58,6 +59,8 @@ export class Containers {
   readonly #parts: Parts;
   readonly #records: RecordStore<ContainerRecord>;
   readonly #children = new Map<string, Child>();
+  /** Containers that are being killed because their shim has died, with the reason for their status. */
+  readonly #abandoned = new Map<string, string>();
   readonly #exitHandlers = new Map<string, Set<() => void>>();
   readonly #outputHandlers = new Map<string, Set<(text: string, stream: 'stdout' | 'stderr') => void>>();
   readonly #listed = remembered((records: readonly ContainerRecord[]) => records.map(toContainer));
@@ -77,16 +80,21 @@ export class Containers {
         this.#watch(record, child);
       } else if (record.state === 'CONTAINER_RUNNING') this.#lost(record);
     }
+    parts.sandboxes.adopt((sandboxId, reason) => {
+      for (const { id } of this.#runningIn(sandboxId)) {
+        this.#abandoned.set(id, reason);
+        this.#children.get(id)?.kill('SIGKILL');
+      }
+    });
   }
 
   /** The process ended while the runtime was not running, usually in a power-off. */
   #lost(record: ContainerRecord): void {
     setLimits(this.#env.disk, record.id, {});
-    forgetRoot(this.#env.disk, record.id);
     this.#records.put({
       ...record,
       state: 'CONTAINER_EXITED',
-      exitCode: 255,
+      exitCode: UNKNOWN_EXIT_CODE,
       reason: 'Unknown',
       finishedAt: this.#env.now(),
     });
@@ -160,7 +168,10 @@ export class Containers {
     this.#ownVolumes(record, family.config);
     const args = { ...given, mounts: followRunLink(this.#env.disk, given) };
     const { memoryLimit } = record.config;
-    const podLimit = this.#parts.sandboxes.must(record.sandboxId).config.memoryLimit;
+    const sandbox = this.#parts.sandboxes.must(record.sandboxId);
+    const pausePid = this.#parts.sandboxes.pausePid(sandbox.id);
+    if (pausePid === undefined) this.#failStart(record, `sandbox container "${sandbox.id}" is not running`);
+    const podLimit = sandbox.config.memoryLimit;
     const tmpfsBytes = inheritedMemory(this.#env.disk, args.mounts, memoryLimit, podLimit);
     const problem =
       initMemoryProblem((memoryLimit ?? Infinity) - tmpfsBytes) ?? startProblem(this.#env.disk, family, content, args);
@@ -168,21 +179,23 @@ export class Containers {
     if (content === undefined) createMissingSources(this.#env.disk, args.mounts);
     const cgroup = groupOf(record.config, family, args);
     setLimits(this.#env.disk, id, cgroup.limits);
+    // An entrypoint script passes flags on to the image's usual program.
+    const command = [args.argv, family.config.cmd ?? []].map(programOf).find((name) => /^\w/.test(name));
+    const isolation = containerIsolation(record, command ?? cgroup.command, sandbox, pausePid, this.#runningIn(sandbox.id));
+    const own: ContainerArgs = { ...args, tmpfsBytes, firstPid: isolation.innerPid };
     const child = this.#env.exec({
       program: workerProgram(family.program),
       name: id,
-      args: content === undefined ? programArgs(record, args, release.version) : toJson({ ...args, tmpfsBytes }),
+      args: content === undefined ? programArgs(record, args, release.version) : toJson(own),
       ip,
       cgroup,
+      isolation,
       ...(family.ownWorker === true ? { ownWorker: true } : {}),
     });
-    this.#records.put({ ...record, state: 'CONTAINER_RUNNING', startedAt: this.#env.now() });
+    this.#records.put({ ...record, state: 'CONTAINER_RUNNING', startedAt: this.#env.now(), pid: child.pid, isolation });
     this.#env.disk.fsync(() => {});
     this.#note(id, 'running');
     this.#watch(record, child);
-    const { pidNamespace } = args.security;
-    if (pidNamespace !== undefined)
-      for (const visible of [id, pidNamespace]) await this.#shareFiles(visible, pidNamespace);
   }
 
   /** The files, variables and address of the container's processes. */
@@ -193,15 +206,6 @@ export class Containers {
     const devices = variablesOf(this.#env.disk, record.config.cdiDevices ?? []);
     const points = await mountPoints(this.#env, this.#parts.images, record.config.mounts);
     return { ...image.entry, args: containerArgs(record, image.entry, config, devices, points), ip };
-  }
-
-  /** Lets containers that see this one's processes read its files, too. */
-  async #shareFiles(id: string, pidNamespace: string): Promise<void> {
-    const [record, child] = [this.#records.get(id), this.#children.get(id)];
-    if (record === undefined || child === undefined) return;
-    const lower = await unpack(this.#env, this.#parts.images, record.image);
-    const { root: upper, mounts } = child.args as unknown as ContainerArgs;
-    shareRoot(this.#env.disk, { id, pid: child.pid, pidNamespace, lower, upper, mounts });
   }
 
   /** The image's volumes belong to its user, or else to the owner of the directory that they cover. */
@@ -257,8 +261,11 @@ export class Containers {
     this.#parts.logs.close(logPath);
     const record = this.#records.get(id);
     if (record !== undefined) {
-      const exitCode = status.error === undefined ? status.code : 2;
-      const reason = status.outOfMemory !== undefined ? 'OOMKilled' : exitCode === 0 ? 'Completed' : 'Error';
+      const abandoned = this.#abandoned.get(id);
+      this.#abandoned.delete(id);
+      const exitCode = abandoned !== undefined ? UNKNOWN_EXIT_CODE : status.error === undefined ? status.code : 2;
+      const reason =
+        abandoned ?? (status.outOfMemory !== undefined ? 'OOMKilled' : exitCode === 0 ? 'Completed' : 'Error');
       this.#records.put({
         ...record,
         state: 'CONTAINER_EXITED',
@@ -271,7 +278,6 @@ export class Containers {
       this.#note(id, 'exited', exitCode);
     }
     setLimits(this.#env.disk, id, {});
-    forgetRoot(this.#env.disk, id);
     const handlers = [...(this.#exitHandlers.get(id) ?? [])];
     this.#exitHandlers.delete(id);
     this.#outputHandlers.delete(id);
@@ -335,6 +341,10 @@ export class Containers {
 
   #of(sandboxId: string): readonly ContainerRecord[] {
     return this.#records.values().filter((record) => record.sandboxId === sandboxId);
+  }
+
+  #runningIn(sandboxId: string): readonly ContainerRecord[] {
+    return this.#of(sandboxId).filter(({ id }) => this.running(id));
   }
 
   must(id: string): ContainerRecord {

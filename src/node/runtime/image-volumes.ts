@@ -26,7 +26,7 @@ export async function mountPoints(env: Env, images: ImageStore, mounts: readonly
 }
 
 /** Returns the folder with the image's files. */
-export async function unpack({ disk, load }: Env, images: ImageStore, name: string): Promise<string> {
+async function unpack({ disk, load }: Env, images: ImageStore, name: string): Promise<string> {
   const found = images.find(name);
   if (found === undefined) throw new CriFailure('NotFound', `image "${name}": not found`);
   const { family, release } = found.entry;

@@ -15,6 +15,10 @@ export function initMemoryProblem(available = Infinity): string | undefined {
   return available < MIB ? runcError('container init was OOM-killed (memory limit too low?)') : undefined;
 }
 
+/** The program that a command line ends up running, since an entrypoint script replaces itself with its arguments. */
+export const programOf = (words: readonly string[]): string =>
+  fileName(words.find((word) => !word.endsWith('entrypoint.sh')) ?? '');
+
 /** In bytes. The kernel kills the container if the result exceeds the limit. */
 export function idleMemory(
   { usage = {}, config }: Omit<ImageFamily, 'tags'>,
@@ -23,8 +27,6 @@ export function idleMemory(
 ): number {
   const footprint = (usage.memory ?? 1) * MIB;
   // A script or client in a database's image doesn't need the server's memory.
-  const programOf = (words: readonly string[]): string =>
-    fileName(words.find((word) => !word.endsWith('entrypoint.sh')) ?? '');
   const program = programOf(argv);
   const runsServer =
     program.startsWith('-') || program === programOf([...(config.entrypoint ?? []), ...(config.cmd ?? [])]);

@@ -1,5 +1,6 @@
 import type { ContainerConfig, ContainerState, PodSandboxConfig } from '../../api/protocols/cri.ts';
 import type { Disk, Env, Micros } from '../../sim/env.ts';
+import type { Isolation } from '../../sim/isolation.ts';
 import type { CatalogueEntry } from '../../oci/releases.ts';
 
 /** A sandbox in containerd's files. */
@@ -10,7 +11,10 @@ export interface SandboxRecord {
   /** Uptime at its creation. If it exceeds the present uptime, the machine has rebooted since. */
   readonly createdUptime: Micros;
   readonly ip: string;
+  /** It has been set up, and not stopped yet. */
   readonly ready: boolean;
+  /** Its pause process or its shim has died. */
+  readonly broken?: boolean;
 }
 
 export interface ContainerRecord {
@@ -28,6 +32,9 @@ export interface ContainerRecord {
   readonly exitCode: number;
   readonly reason: string;
   readonly message: string;
+  /** These two are set when it starts. */
+  readonly pid?: number;
+  readonly isolation?: Isolation;
   /** The ports that a stand-in in the container has announced. */
   readonly standInPorts?: readonly number[];
 }

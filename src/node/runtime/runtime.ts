@@ -24,6 +24,7 @@ import { configureNetwork } from './cni.ts';
 import { CriFailure } from './cri-error.ts';
 import { logged } from './cri-log.ts';
 import { ImageStore } from './image-store.ts';
+import { pauseIsolation, runtimeInfo } from './isolation.ts';
 import { Logs, selectLines } from './logs.ts';
 import { Sandboxes } from './sandboxes.ts';
 import { configure, SETTINGS } from './settings.ts';
@@ -125,14 +126,18 @@ function readingMethods({ containers, images, sandboxes }: Runtime): Readonly<Re
   return {
     [CriPaths.version]: () => VERSION,
     [CriPaths.status]: () => (sandboxes.networkReady ? READY : WITHOUT_NETWORK),
-    [CriPaths.podSandboxStatus]: on<{ podSandboxId: string }>(({ podSandboxId }) => ({
-      status: sandboxes.status(podSandboxId),
-    })),
+    [CriPaths.podSandboxStatus]: on<CriMethods['podSandboxStatus']['request']>(({ podSandboxId, verbose }) => {
+      const record = sandboxes.must(podSandboxId);
+      const info = verbose && runtimeInfo(sandboxes.pausePid(record.id), pauseIsolation(record));
+      return { status: sandboxes.status(record.id), info };
+    }),
     [CriPaths.listPodSandbox]: (body) => (body === ALL ? allSandboxes(sandboxes.list()) : someSandboxes(body)),
     [CriPaths.listContainers]: (body) => (body === ALL ? allContainers(containers.list()) : someContainers(body)),
-    [CriPaths.containerStatus]: on<{ containerId: string }>(({ containerId }) => ({
-      status: containers.status(containerId),
-    })),
+    [CriPaths.containerStatus]: on<CriMethods['containerStatus']['request']>(({ containerId, verbose }) => {
+      const { id, sandboxId, isolation } = containers.must(containerId);
+      const info = verbose && { sandboxID: sandboxId, ...runtimeInfo(containers.child(id)?.pid, isolation) };
+      return { status: containers.status(id), info };
+    }),
     [CriPaths.listContainerStats]: on<{ podSandboxId?: string }>(({ podSandboxId }) => ({
       stats: containers.stats().filter((each) => podSandboxId === undefined || each.podSandboxId === podSandboxId),
     })),

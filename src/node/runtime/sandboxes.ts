@@ -1,7 +1,8 @@
 import type { PodSandbox, PodSandboxConfig } from '../../api/protocols/cri.ts';
 import type { NriPod } from '../../api/protocols/nri.ts';
 import { remembered } from '../../lib/remembered.ts';
-import { MILLISECOND, type Env } from '../../sim/env.ts';
+import { MILLISECOND, type Child, type Env, type ExecSpec } from '../../sim/env.ts';
+import { PAUSE_PROGRAM, SHIM_PROGRAM, shimName } from '../../sim/isolation.ts';
 import type { Exchange, HttpStream } from '../../sim/net/http.ts';
 import { missingPlugin, pluginResult, podNetwork, type PodNetwork } from './cni.ts';
 import { CriFailure, notFound } from './cri-error.ts';
@@ -10,17 +11,25 @@ import { mapPorts, unmapPorts, type Mapped } from './port-mappings.ts';
 import { decodeSandbox, RecordStore, type SandboxRecord } from './records.ts';
 import { initMemoryProblem } from './memory.ts';
 import { Ids } from './ids.ts';
+import { pauseIsolation } from './isolation.ts';
 
 /** Time to create a network namespace and its interface. */
 const SETUP_TIME = 120 * MILLISECOND;
 
-/** Pod sandboxes. Each has an address of the pod network, or the node's own. */
+/** `reason`: for the statuses of the containers that lost their shim. */
+type ShimListener = (sandbox: string, reason: 'Error' | 'Unknown') => void;
+
+/** Pod sandboxes. Each has a shim, a pause process, and an address of the Pod network or the node's own. */
 export class Sandboxes {
   readonly #env: Env;
   readonly #ids: Ids;
   readonly #records: RecordStore<SandboxRecord>;
   /** Sandboxes that are being created, by their addresses. */
   readonly #reserved = new Map<string, Mapped>();
+  /** The shims and pause processes that are running, by name. */
+  readonly #processes = new Map<string, Child>();
+  #onShimLost: ShimListener | undefined;
+  #isAdopting = true;
   readonly #plugins = new Set<HttpStream>();
   readonly #listed = remembered((records: readonly SandboxRecord[]) => records.map(toPodSandbox));
 
@@ -32,6 +41,51 @@ export class Sandboxes {
       // A reboot removes all network namespaces.
       if (record.ready && record.createdUptime > env.uptime()) this.#records.put({ ...record, ready: false });
     }
+  }
+
+  /** Takes over the processes that outlived an earlier containerd, and cleans up after those that didn't. */
+  adopt(onShimLost: ShimListener): void {
+    this.#onShimLost = onShimLost;
+    const adopted = new Map(this.#env.adopted.map((child) => [child.name, child]));
+    for (const { id } of this.#records.values().filter(({ ready }) => ready)) {
+      const [pause, shim] = [adopted.get(id), adopted.get(shimName(id))];
+      for (const child of [pause, shim]) if (child !== undefined) this.#watch(id, child);
+      if (pause === undefined) this.#break(id);
+    }
+    this.#isAdopting = false;
+  }
+
+  #watch(id: string, child: Child): void {
+    this.#processes.set(child.name, child);
+    child.on({
+      exit: () => {
+        this.#processes.delete(child.name);
+        if (this.#records.get(id)?.ready !== true) return;
+        this.#break(id);
+        if (child.program !== SHIM_PROGRAM) return;
+        // Only the shim could have reported the containers' exits, so containerd kills them.
+        this.#processes.get(id)?.kill('SIGKILL');
+        this.#onShimLost?.(id, this.#isAdopting ? 'Unknown' : 'Error');
+      },
+    });
+  }
+
+  #break(id: string): void {
+    this.#records.put({ ...this.must(id), broken: true });
+  }
+
+  pausePid(id: string): number | undefined {
+    return this.#processes.get(id)?.pid;
+  }
+
+  #startProcesses(record: SandboxRecord): void {
+    const { id, ip, config } = record;
+    const start = (spec: ExecSpec): void => this.#watch(id, this.#env.exec({ ...spec, passive: true }));
+    // Passive processes count their PIDs downwards, so this order gives the shim the lower one.
+    const args = { argv: ['/pause'], hostname: config.hostname };
+    start({ program: PAUSE_PROGRAM, name: id, args, ip, isolation: pauseIsolation(record) });
+    const flags = ['-namespace', 'k8s.io', '-id', id, '-address', '/run/containerd/containerd.sock'];
+    start({ program: SHIM_PROGRAM, name: shimName(id), args: { argv: ['/usr/bin/containerd-shim-runc-v2', ...flags] } });
   }
 
   addPlugin(exchange: Exchange): void {
@@ -75,6 +129,7 @@ export class Sandboxes {
       );
     }
     this.#env.disk.fsync(() => {});
+    this.#startProcesses(this.must(id));
     const { namespace, name, uid } = config.metadata;
     this.#env.trace({
       type: 'pod.sandbox',
@@ -82,6 +137,8 @@ export class Sandboxes {
       uid,
       node: this.#env.host,
       ip,
+      id,
+      hostname: config.hostname,
       state: 'ready',
     });
     return id;
@@ -149,6 +206,7 @@ export class Sandboxes {
       const { namespace, name, uid } = record.config.metadata;
       this.#env.trace({ type: 'pod.sandbox', pod: `${namespace}/${name}`, uid, node: this.#env.host, state: 'gone' });
       this.#disconnect(record);
+      for (const process of [id, shimName(id)]) this.#processes.get(process)?.kill('SIGKILL');
     }
     this.#env.disk.fsync(() => {});
   }
@@ -178,7 +236,7 @@ export class Sandboxes {
   }
 }
 
-function toPodSandbox({ id, config, createdAt, ip, ready }: SandboxRecord): PodSandbox {
+function toPodSandbox({ id, config, createdAt, ip, ready, broken }: SandboxRecord): PodSandbox {
   const { metadata, labels, annotations, hostNetwork } = config;
   return {
     id,
@@ -187,7 +245,8 @@ function toPodSandbox({ id, config, createdAt, ip, ready }: SandboxRecord): PodS
     annotations,
     hostNetwork,
     createdAt,
-    state: ready ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
+    state: ready && !broken ? 'SANDBOX_READY' : 'SANDBOX_NOTREADY',
+    ...(ready && broken && { needsStop: true }),
     ...(ready && !hostNetwork ? { ip } : {}),
   };
 }

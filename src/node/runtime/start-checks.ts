@@ -6,7 +6,8 @@ import type { Disk } from '../../sim/env.ts';
 import { splitPath } from '../../unix/attributes.ts';
 import { FileSystem, resolvePath, type MountPoint } from '../../unix/file-system.ts';
 import { lookUp, SEARCH_PATH } from '../../unix/task.ts';
-import { execError, imageFiles, searchOf, type ContainerArgs } from './container/container.ts';
+import { execError } from '../../unix/processes/task-server.ts';
+import { imageFiles, searchOf, type ContainerArgs } from './container/container.ts';
 import { runcError } from './cri-error.ts';
 
 const NOT_IN_PATH = 'executable file not found in $PATH';

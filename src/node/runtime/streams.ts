@@ -4,8 +4,8 @@ import { SECOND, type Env } from '../../sim/env.ts';
 import type { Exchange, HttpStream } from '../../sim/net/http.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { CONTROL_CHANNEL, CTRL_D, type TerminalEvent } from '../../unix/terminal/messages.ts';
-import { containerSocket, type ExecBody, type ExecResult } from './container/container.ts';
-import { ATTACH_PATH } from './container/process-streams.ts';
+import { EXEC_PATH, taskSocket, type ExecBody, type ExecResult } from '../../unix/processes/task-server.ts';
+import { ATTACH_PATH } from '../../unix/terminal/process-streams.ts';
 import { isComponent, startTools, type Runner } from './component-tools.ts';
 import type { Containers } from './containers.ts';
 import { CriFailure } from './cri-error.ts';
@@ -23,14 +23,14 @@ function exec(
   body: ExecBody | 'attach',
   on: { output(text: string, channel: number): void; done(result: ExecResult): void; broken(): void },
 ): RunningExec {
-  const client = createHttpClient(env, containerSocket(id), { protocol: 'cri' });
+  const client = createHttpClient(env, taskSocket(id), { protocol: 'cri' });
   const close = (): void => {
     client.close();
     release?.();
   };
   let result: ExecResult | undefined;
   const input = client.stream(
-    { method: 'POST', path: body === 'attach' ? ATTACH_PATH : '/exec', body: JSON.stringify(body) },
+    { method: 'POST', path: body === 'attach' ? ATTACH_PATH : EXEC_PATH, body: JSON.stringify(body) },
     {
       data: (data, channel) => {
         if (channel === 3) result = parseResult(data);

@@ -78,12 +78,23 @@ export function processNamed<P extends SceneProcess>(
   const running = [...host.processes.values()].filter((process) => process.program === name);
   const [only] = running;
   if (only !== undefined && running.length === 1) return only;
+  const passive = host.passive?.get(name);
+  if (passive !== undefined) throw new UsageError(`in Kubarium, ${passive.program} can only be killed`);
   const names = [...host.processes.values()].map(nameOf);
   const living = names.length === 0 ? 'none, it is off' : names.join(', ');
   throw new UsageError(`no single process "${name}" runs on ${host.name}; its processes: ${living}`);
 }
 
-const CONTAINER_ID = /^[0-9a-f]{64}$/;
+/** A shim or pause process, by `host/name`. */
+export function passiveNamed<P>(
+  scene: { readonly hosts: ReadonlyMap<string, { readonly passive?: ReadonlyMap<string, P> }> },
+  id: string,
+): P | undefined {
+  const slash = id.indexOf('/');
+  return scene.hosts.get(id.slice(0, slash))?.passive?.get(id.slice(slash + 1));
+}
+
+const CONTAINER_ID = /[0-9a-f]{64}$/;
 
 /** A container's process is named by its id, which tells people nothing. */
 export function nameOf({ name, program }: SceneProcess): string {
@@ -96,7 +107,7 @@ export function calledIn(scene: Scene, target: string): string {
   if (slash < 0) return target;
   const host = target.slice(0, slash);
   const name = target.slice(slash + 1);
-  const process = scene.hosts.get(host)?.processes.get(name);
+  const process = scene.hosts.get(host)?.processes.get(name) ?? passiveNamed(scene, target);
   return `${process === undefined ? name : nameOf(process)} on ${host}`;
 }
 

@@ -1,5 +1,5 @@
-import { kill } from '../kernel/processes.ts';
-import { calledIn, onlyWord, processNamed, usage, type Fault } from './fault.ts';
+import { endPassive, kill } from '../kernel/processes.ts';
+import { calledIn, onlyWord, passiveNamed, processNamed, usage, type Fault } from './fault.ts';
 
 export const killFault: Fault<{ readonly process: string }> = {
   name: 'kill',
@@ -11,14 +11,16 @@ export const killFault: Fault<{ readonly process: string }> = {
   parse(words, scene) {
     const word = onlyWord(words, killFault);
     if (!word.includes('/')) throw usage(killFault);
-    return { process: processNamed(scene, word).id };
+    return { process: (passiveNamed(scene, word) ?? processNamed(scene, word)).id };
   },
   targets: ({ process }) => [process],
   describe: ({ process }, scene) => `${calledIn(scene, process)} is killed`,
-  follows: () => ['Its connections are reset immediately.'],
+  follows: ({ process }, scene) => (passiveNamed(scene, process) ? [] : ['Its connections are reset immediately.']),
   outage: ({ process }) => ({ stopped: [], cuts: [], ended: [process] }),
   inject(world, { process }) {
-    kill(world, processNamed(world, process), world.cause);
+    const passive = passiveNamed(world, process);
+    if (passive === undefined) kill(world, processNamed(world, process), world.cause);
+    else endPassive(world, passive, 'killed', world.cause);
     return undefined;
   },
 };

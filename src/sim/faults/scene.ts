@@ -10,6 +10,8 @@ export interface SceneHost<P extends SceneProcess = SceneProcess> {
   readonly zone?: string | undefined;
   /** Living processes by name. */
   readonly processes: ReadonlyMap<string, P>;
+  /** The shims and pause processes by name. They can only be killed. */
+  readonly passive?: ReadonlyMap<string, SceneProcess>;
   /** Only the kernel sees disks. */
   readonly disk?: { readonly current: ReadonlyMap<string, string> };
 }

@@ -7,7 +7,7 @@ import { closeSocket, forgetFlows, openSocket, sendDatagram } from './datagrams.
 import { applyDiskOp, recordFiles, filesOfOthers, fsync, moveFiles } from './disk.ts';
 import { writeJournal } from './journal.ts';
 import { carryOut } from './machines.ts';
-import { end, exec, signal, tellParent } from './processes.ts';
+import { end, endPassive, exec, signal, tellParent } from './processes.ts';
 import { trackedBy } from './conntrack.ts';
 import { interfacesOf } from './interfaces.ts';
 import { isRouted, routesOf, withRoute } from './routes.ts';
@@ -112,6 +112,7 @@ function applyOfLiving(world: World, process: Process, effect: LivingEffect, at:
     }
     case 'exec':
       exec(world, process, effect.pid, effect.spec, effect.cause);
+      if (effect.spec.passive === true) return;
       return findMemory(world, process.host.processes.get(effect.spec.name) ?? process, effect.cause);
     case 'resources':
       if (effect.op.op === 'out-of-memory') return killAtLimit(world, process, effect.cause);
@@ -119,13 +120,17 @@ function applyOfLiving(world: World, process: Process, effect: LivingEffect, at:
       if (effect.op.op === 'hold') findMemory(world, process, effect.cause);
       return;
     case 'kill': {
-      const child = process.children.get(effect.pid)?.process;
-      if (child !== undefined) signal(world, child, effect.signal, effect.cause);
+      const link = process.children.get(effect.pid);
+      const passive = link && process.host.passive.get(link.name);
+      if (passive !== undefined) endPassive(world, passive, 'stopped', effect.cause);
+      else if (link?.process !== undefined) signal(world, link.process, effect.signal, effect.cause);
       return;
     }
     case 'signal': {
       const target = [...process.host.processes.values()].find(({ pid }) => pid === effect.pid);
+      const passive = [...process.host.passive.values()].find(({ pid }) => pid === effect.pid);
       if (target !== undefined) signal(world, target, effect.signal, effect.cause);
+      else if (passive !== undefined) endPassive(world, passive, 'killed', effect.cause);
       return;
     }
     case 'give': {

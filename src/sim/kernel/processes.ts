@@ -17,6 +17,7 @@ import {
   setSlow,
   type ChildLink,
   type Host,
+  type PassiveProcess,
   type Process,
   tellProcesses,
   type World,
@@ -59,6 +60,7 @@ export function createHost(spec: HostSpec, index: number): Host {
     podPorts: new Map(),
     sockets: new Map(),
     orphans: new Map(),
+    passive: new Map(),
     tables: {},
     routes: initialRoutes(spec.routes),
     conntrack: createConntrack(spec),
@@ -125,6 +127,7 @@ export function powerOff(world: World, host: Host): void {
   host.sockets.clear();
   forgetFlows(world, host);
   host.orphans.clear();
+  host.passive.clear();
   host.tables = {};
   host.conntrack = createConntrack(host.spec);
   host.kernelLog.length = 0;
@@ -180,6 +183,7 @@ export function exec(world: World, parent: Process, pid: number, spec: ExecSpec,
   const link: ChildLink = { pid, name, program, args, parentName: parent.name, parent, process: undefined, missed: [] };
   parent.children.set(pid, link);
   const ip = spec.ip ?? parent.ip;
+  if (spec.passive === true) return startPassive(world, host, link, { ...spec, ip }, cause);
   const failure = host.processes.has(name)
     ? `process name "${name}" is in use`
     : ip !== parent.ip && ip !== host.ip && !host.podAddresses.has(ip)
@@ -192,6 +196,32 @@ export function exec(world: World, parent: Process, pid: number, spec: ExecSpec,
     return;
   }
   start(world, host, { ...spec, ip }, pid, link, undefined, cause);
+}
+
+function startPassive(world: World, host: Host, link: ChildLink, spec: ExecSpec, cause: string | undefined): void {
+  const { name, program, args, isolation, ip = host.ip } = spec;
+  const [id, pid, startedAt] = [`${host.name}/${name}`, link.pid, world.now];
+  host.passive.set(name, { id, name, program, args, host, pid, ip, isolation, link, startedAt, paused: false });
+  world.trace.record(id, { kind: 'passive', process: id, state: 'started', program, pid, isolation }, cause);
+}
+
+/** `stopped`: its parent ended it. `killed`: anyone else did. */
+export function endPassive(
+  world: World,
+  { id, name, program, host, pid, isolation, link }: PassiveProcess,
+  state: 'stopped' | 'killed',
+  cause: string | undefined,
+): void {
+  host.passive.delete(name);
+  world.trace.record(id, { kind: 'passive', process: id, state, program, pid, isolation }, cause);
+  const status = { code: 128 + SIGNAL_NUMBERS.SIGKILL };
+  world.queue.schedule(world.now + LOOKAHEAD, () => tellParent(world, link, { kind: 'exit', status }, cause));
+  endPidNamespace(world, host, pid, cause);
+}
+
+/** When PID 1 of a namespace ends, Linux kills every process in it. */
+function endPidNamespace(world: World, host: Host, pid: number, cause: string | undefined): void {
+  for (const member of host.processes.values()) if (member.isolation?.joins.pid === pid) kill(world, member, cause);
 }
 
 function start(
@@ -221,6 +251,7 @@ function start(
     init,
     link,
     withParent: spec.withParent ?? false,
+    isolation: spec.isolation,
     startedAt: world.now,
     children: new Map(),
     alive: true,
@@ -284,7 +315,7 @@ function adopt(process: Process): AdoptedChild[] {
     const { pid, name, program, args, missed } = link;
     link.parent = process;
     link.missed = [];
-    if (link.process !== undefined) process.children.set(pid, link);
+    if (link.process !== undefined || process.host.passive.get(name)?.link === link) process.children.set(pid, link);
     return { pid, name, program, args, missed };
   });
 }
@@ -292,11 +323,11 @@ function adopt(process: Process): AdoptedChild[] {
 function recordStart(world: World, process: Process, cause: string | undefined): void {
   world.hash.number(world.now);
   world.hash.text(process.id);
-  const { id, program, pid, ip, ownWorker } = process;
+  const { id, program, pid, ip, ownWorker, isolation } = process;
   const parent = process.link?.parent === undefined ? {} : { parent: process.link.parent.id };
   world.trace.record(
     id,
-    { kind: 'process', process: id, state: 'started', program, pid, ip, ownWorker, ...parent },
+    { kind: 'process', process: id, state: 'started', program, pid, ip, ownWorker, ...parent, ...(isolation && { isolation }) },
     cause,
   );
 }
@@ -339,6 +370,7 @@ export function end(
   if (link !== undefined) {
     world.queue.schedule(world.now + LOOKAHEAD, () => tellParent(world, link, { kind: 'exit', status }, cause));
   }
+  endPidNamespace(world, host, process.pid, cause);
   if (host.stopping !== undefined) finishShutdown(world, host);
   if (init !== undefined) {
     const again = noteEnd(host, process, status, world.now);

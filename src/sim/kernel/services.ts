@@ -113,14 +113,18 @@ function connectionsOf(world: World, host: Host): MachineState['connections'] {
 }
 
 function processesOf(host: Host, wall: (at: Micros) => Micros): MachineState['processes'] {
-  return [...host.processes.values()]
-    .map(({ pid, name, program, args, startedAt, link }) => ({
+  return [...host.processes.values(), ...host.passive.values()]
+    .map(({ pid, ip, name, program, args, startedAt, link, isolation, paused }) => ({
       pid,
+      ip,
       parent: link?.parent?.pid ?? 1,
       name,
       program,
       args,
       startedAt: wall(startedAt),
+      isolation,
+      paused,
+      passive: host.passive.has(name),
     }))
     .sort((a, b) => a.pid - b.pid);
 }

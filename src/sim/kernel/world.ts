@@ -13,6 +13,7 @@ import type {
   Tables,
 } from '../env.ts';
 import type { EventQueue, Scheduled } from '../event-queue.ts';
+import type { Isolation } from '../isolation.ts';
 import type { HostSpec, InitProcess } from '../host-spec.ts';
 import type { Tls } from '../session.ts';
 import type { JournalLine, PowerAction } from '../services.ts';
@@ -118,6 +119,8 @@ export interface Host {
   readonly sockets: Map<string, DatagramSocket>;
   /** Children of ended processes, by the parent's name. */
   readonly orphans: Map<string, ChildLink[]>;
+  /** By name. */
+  readonly passive: Map<string, PassiveProcess>;
   tables: Tables;
   conntrack: Conntrack;
   readonly kernelLog: JournalLine[];
@@ -179,6 +182,7 @@ export interface Process {
   readonly init: InitProcess | undefined;
   readonly link: ChildLink | undefined;
   readonly withParent: boolean;
+  readonly isolation: Isolation | undefined;
   readonly startedAt: Micros;
   readonly children: Map<number, ChildLink>;
   alive: boolean;
@@ -211,6 +215,14 @@ export interface ChildLink {
   parent: Process | undefined;
   process: Process | undefined;
   missed: MissedEvent[];
+}
+
+/** A process without a program, such as a Pod's shim or pause. See `ExecSpec.passive`. */
+export interface PassiveProcess extends Pick<
+  Process,
+  'id' | 'name' | 'program' | 'args' | 'host' | 'pid' | 'ip' | 'isolation' | 'startedAt' | 'paused'
+> {
+  readonly link: ChildLink;
 }
 
 export interface Listener {

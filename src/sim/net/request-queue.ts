@@ -7,7 +7,7 @@ import { continuesExchange } from './http-frame.ts';
 /** Requests of one process that need CPU. A further one loses its connection, or is dropped if it is a datagram. */
 export const MAX_WAITING_REQUESTS = 1_024;
 
-/** A program that does little. docs/load.md has the sources of all costs. */
+/** A program that does little. docs/design/simulation.md has the sources of all costs. */
 const USUAL_COST: RequestCost = { cpu: 300, memory: 16 * 1024, threads: CORES };
 
 /** Calls `done` after one request's work. Returns false if the queue is full. */

@@ -1,5 +1,6 @@
 import { compareStrings } from '../../lib/order.ts';
 import type { MachineState } from '../../sim/services.ts';
+import { processTable, type Process } from '../processes/table.ts';
 import type { Command, Task } from '../task.ts';
 import { withLetters } from './options.ts';
 import { warnOfOtherOptions } from './refuse.ts';
@@ -9,7 +10,6 @@ interface Socket {
   readonly local: string;
   readonly remote: string;
   readonly pid: number;
-  readonly program: string;
 }
 
 /** The TCP sockets of this network namespace. `-l` and `-a` show ports on which processes listen. Without `-l`, connections follow. */
@@ -20,10 +20,7 @@ async function socketsOf(task: Task, options: string): Promise<readonly Socket[]
   const listening = sockets
     .filter(({ ip }) => ip === task.env.ip)
     .sort((a, b) => a.port - b.port)
-    .map(({ address, port, pid, program }) => ({
-      ...{ state: 'LISTEN', local: `${address}:${port}`, remote: '0.0.0.0:*' },
-      ...{ pid, program },
-    }));
+    .map(({ address, port, pid }) => ({ state: 'LISTEN', local: `${address}:${port}`, remote: '0.0.0.0:*', pid }));
   const connected = connections
     .filter(({ ip }) => ip === task.env.ip)
     .sort((a, b) => compareStrings(`${a.local} ${a.remote}`, `${b.local} ${b.remote}`));
@@ -33,10 +30,14 @@ async function socketsOf(task: Task, options: string): Promise<readonly Socket[]
 const LETTERS = { all: 'a', listening: 'l', numeric: 'n', processes: 'p', programs: 'p', tcp: 't' };
 const optionsOf = ({ argv }: Task): string => withLetters(argv.slice(1), LETTERS).join('');
 
-/** Programs in other containers have no name here. */
-function owner(task: Task, { pid, program }: Socket): string {
-  if (task.context.group === undefined) return `${pid}/${program}`;
-  return pid === task.env.pid ? `1/${program}` : '-';
+/** Finds a socket's process. Undefined: `-p` wasn't given, or the process is in another PID namespace. */
+async function ownerFinder(task: Task, options: string): Promise<(socket: Socket) => Process | undefined> {
+  const visible = options.includes('p') ? (await processTable(task)).visible : [];
+  // The kernel knows only the container. Its server is usually the first process that isn't a shell.
+  return ({ pid }) => {
+    const members = visible.filter(({ owner }) => owner.pid === pid);
+    return members.toSorted((a, b) => a.startedAt - b.startedAt).find(({ name }) => !name.endsWith('sh')) ?? members[0];
+  };
 }
 
 export const netstat: Command = async (task) => {
@@ -47,12 +48,14 @@ export const netstat: Command = async (task) => {
       ? 'servers and established'
       : 'w/o servers';
   const withOwner = options.includes('p');
+  const ownerOf = await ownerFinder(task, options);
+  const nameOf = (owner?: Process): string => (owner ? `${owner.pid}/${owner.comm}` : '-');
   await task.print(
     `Active Internet connections (${which})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${withOwner ? 'PID/Program name    ' : ''}\n`,
   );
   for (const socket of await socketsOf(task, options))
     await task.print(
-      `tcp        0      0 ${socket.local.padEnd(23)} ${socket.remote.padEnd(23)} ${socket.state.padEnd(11)} ${withOwner ? owner(task, socket) : ''}\n`,
+      `tcp        0      0 ${socket.local.padEnd(23)} ${socket.remote.padEnd(23)} ${socket.state.padEnd(11)} ${withOwner ? nameOf(ownerOf(socket)) : ''}\n`,
     );
   return 0;
 };
@@ -69,6 +72,8 @@ export const ss: Command = async (task) => {
   await warnOfOtherOptions(task, /^(?:-[4alnptu]+|--(?:all|listening|numeric|processes|tcp))$/);
   const options = optionsOf(task);
   const sockets = await socketsOf(task, options);
+  const ownerOf = await ownerFinder(task, options);
+  const usersOf = (owner?: Process): string => (owner ? ` users:(("${owner.comm}",pid=${owner.pid},fd=3))` : '');
   const rows = [
     {
       state: 'State',
@@ -77,12 +82,12 @@ export const ss: Command = async (task) => {
       remote: ['Peer Address', 'Port'],
       process: 'Process',
     },
-    ...sockets.map(({ state, local, remote, program, pid }) => ({
-      state: STATES[state] ?? state,
-      process: options.includes('p') ? ` users:(("${program}",pid=${pid},fd=3))` : '',
-      sizes: ['0', state === 'LISTEN' ? '4096' : '0'],
-      local: cut(local),
-      remote: cut(remote),
+    ...sockets.map((socket) => ({
+      state: STATES[socket.state] ?? socket.state,
+      process: usersOf(ownerOf(socket)),
+      sizes: ['0', socket.state === 'LISTEN' ? '4096' : '0'],
+      local: cut(socket.local),
+      remote: cut(socket.remote),
     })),
   ];
   const width = (of: (row: (typeof rows)[number]) => string | undefined): number =>

@@ -20,6 +20,7 @@ export async function evaluateCondition(
     case 'test': {
       const args: string[] = [];
       for (const word of condition.words) args.push(await expandText(shell, word));
+      await shell.task.refreshProc(args);
       return test(args);
     }
     case 'match':

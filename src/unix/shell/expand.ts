@@ -21,7 +21,7 @@ export interface Expander {
   readonly nounset: boolean;
   /** Counts work, as `Task.pace` does. */
   pace(steps: number): Promise<void>;
-  list(directory: string): readonly string[] | undefined;
+  list(directory: string): Promise<readonly string[] | undefined>;
   /** Returns the output of `$(…)` without trailing newlines. */
   substitute(list: List): Promise<string>;
   /** Returns the name of a file with the commands' output. */
@@ -290,7 +290,7 @@ async function globField(shell: Expander, field: string): Promise<readonly strin
       const isPlain = !hasWildcard(segment);
       const plain = unescapePattern(segment);
       // A plain name must exist only at the end, because no directory lists `..`.
-      const names = isPlain && index < segments.length - 1 ? [plain] : (shell.list(resolvePath(shell.cwd, base)) ?? []);
+      const names = isPlain && index < segments.length - 1 ? [plain] : ((await shell.list(resolvePath(shell.cwd, base))) ?? []);
       await shell.pace(LIST_STEPS + names.length);
       for (const name of names)
         if (

@@ -126,7 +126,8 @@ export class Shell implements Expander, ShellState {
     return this.task.pace(steps);
   }
 
-  list(directory: string): readonly string[] | undefined {
+  async list(directory: string): Promise<readonly string[] | undefined> {
+    await this.task.refreshProc([directory]);
     return this.task.fs.kind(directory) === 'directory' ? this.task.fs.list(directory) : undefined;
   }
 
@@ -327,6 +328,8 @@ export class Shell implements Expander, ShellState {
       terminal: this.task.terminal,
       ...(apart ? {} : { parent: this.task }),
       ...streams,
+      forkedBy: this.task,
+      isWrapper: isOneCommand(list),
     });
     const shell = new Shell(child, this.name, this.positional, this);
     const done = runTask(child, async () => {
@@ -417,6 +420,11 @@ export class Shell implements Expander, ShellState {
   environment(): ReadonlyMap<string, string> {
     return new Map([...this.variables].filter(([name]) => this.exported.has(name)));
   }
+}
+
+function isOneCommand([first, second]: List): boolean {
+  const commands = first?.first.commands ?? [];
+  return second === undefined && first?.rest.length === 0 && commands.length === 1 && commands[0]?.kind === 'simple';
 }
 
 function withoutLastNewlines(text: string): string {

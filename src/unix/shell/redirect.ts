@@ -32,6 +32,7 @@ export async function openRedirects(
       if (descriptor === 1) streams.stdout = copy;
       else if (descriptor === 2) streams.stderr = copy;
     } else {
+      await shell.task.refreshProc([text]);
       try {
         if (operator === '<') streams.stdin = openRead(shell.task, text);
         else {

@@ -12,6 +12,8 @@ type SimpleShell = Expander &
     callFunction(body: Node, args: readonly string[], streams: Streams): Promise<number>;
   };
 
+const FILE_BUILTINS = new Set(['.', '[', 'cd', 'pushd', 'source', 'test']);
+
 export async function runSimple(
   shell: SimpleShell,
   node: Extract<Node, { kind: 'simple' }>,
@@ -35,6 +37,7 @@ export async function runSimple(
   if (body !== undefined) return withVariables(shell, assigned, () => shell.callFunction(body, argv.slice(1), streams));
   const builtin = Object.hasOwn(BUILTINS, word) ? BUILTINS[word] : undefined;
   if (builtin !== undefined) {
+    if (FILE_BUILTINS.has(word)) await shell.task.refreshProc(argv);
     const before = [...assigned.keys()].map((name) => [name, shell.variables.get(name)] as const);
     for (const [name, value] of assigned) shell.set(name, value);
     const status = await runBuiltin(shell, builtin, argv.slice(1), streams);

@@ -15,3 +15,10 @@ node_events() { kubectl get events --field-selector involvedObject.name=$1,reaso
 conditions() { kubectl get $1 -o jsonpath='{range .status.conditions[*]}{.type}={.status} {.reason}{"\n"}{end}'; }
 # Prints curl's exit code for a request to a Service.
 request() { ssh worker-4 curl -s -m 5 -o /dev/null $(kubectl get service $1 -o jsonpath={.spec.clusterIP}); echo $?; }
+# duo NAME A B [SPEC_FIELDS,]: a Pod on worker-1 whose containers a and b run `sleep A` and `sleep B`.
+duo() { echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"'$1'"},"spec":{"nodeName":"worker-1","terminationGracePeriodSeconds":2,'"$4"'"containers":[{"name":"a","image":"busybox:1.36","command":["sleep","'$2'"]},{"name":"b","image":"busybox:1.36","command":["sleep","'$3'"]}]}}' | kubectl apply -f -; }
+# Runs a line on worker-1, where `pid N` and `parent N` find the process `sleep N` and its parent.
+on_worker() { ssh worker-1 'pid() { if [ $1 = init ]; then echo 1; else pgrep -xf "sleep $1"; fi; }; parent() { echo $(ps -o ppid= -p $(pid $1)); }; '"$1"; }
+# Lists the namespaces that two such processes share.
+shares() { on_worker 'echo shared: $(for n in net uts ipc pid mnt; do [ $(readlink /proc/$(pid '$1')/ns/$n) = $(readlink /proc/$(pid '$2')/ns/$n) ] && echo $n; done)'; }
+restarts() { kubectl get pod $1 -o jsonpath='{.metadata.name} {.status.phase}{range .status.containerStatuses[*]} {.name}={.restartCount} {.lastState.terminated.reason} {.lastState.terminated.exitCode}{end}{"\n"}'; }

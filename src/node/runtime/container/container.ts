@@ -1,4 +1,3 @@
-import { PacedOutput, SCREEN_BURST, STREAM_BURST } from '../../../unix/paced-output.ts';
 import type { SecurityContext } from '../../../api/protocols/cri.ts';
 import { contentFiles, type ImageContent } from '../../../oci/catalogue.ts';
 import type { Env } from '../../../sim/env.ts';
@@ -13,9 +12,9 @@ import { distributionFiles } from '../../../unix/distribution.ts';
 import { FileSystem, type MountPoint } from '../../../unix/file-system.ts';
 import { FilesWithCgroup } from '../../../unix/cgroup-files.ts';
 import { ControlGroup } from '../../../unix/control-group.ts';
-import { missingInImage } from '../../../unix/not-found.ts';
-import { SharedFileSystem } from '../../../unix/process-roots.ts';
+import { serveTasks, taskSocket } from '../../../unix/processes/task-server.ts';
 import {
+  firstForkedPid,
   lookUp,
   runTask,
   signalOf,
@@ -28,7 +27,7 @@ import {
 } from '../../../unix/task.ts';
 import { fileFailureNotes } from '../../../unix/file-notes.ts';
 import { interruptGroup } from '../../../unix/terminal/interrupt.ts';
-import { ATTACH_PATH, primaryStreams, processStreams } from './process-streams.ts';
+import { ATTACH_PATH, primaryStreams } from '../../../unix/terminal/process-streams.ts';
 import { processUser } from './user.ts';
 
 /** Arguments of a container's process. */
@@ -56,19 +55,8 @@ export interface ContainerArgs {
   readonly imageUser: string;
   /** Memory that earlier containers' files still take up. */
   readonly tmpfsBytes?: number;
-}
-
-/** Body of `POST /exec` on the container's socket. The answer is a stream with the exit code at the end of channel 3. */
-export interface ExecBody {
-  readonly argv: readonly string[];
-  readonly tty: boolean;
-  readonly stdin: boolean;
-}
-export type ExecResult = { readonly code: number } | { readonly notFound: string };
-
-/** The runtime's socket of a running container (its shim). It runs commands beside the first process. */
-export function containerSocket(id: string): string {
-  return `unix:/run/containerd/s/${id}`;
+  /** As in ContainerContext. */
+  readonly firstPid?: number | undefined;
 }
 
 export function imageFiles(content: ImageContent, args: ContainerArgs): Map<string, string> {
@@ -111,10 +99,7 @@ export function runContainer(
   const files = new FilesWithCgroup(lower, group, tasks);
   const context: ContainerContext = {
     env: withRequestQueue(env, args.requestCost),
-    fs:
-      pidNamespace === undefined
-        ? new FileSystem(env.disk, args.root, files, args.mounts, options)
-        : new SharedFileSystem(env.disk, args.root, files, args.mounts, { ...options, pidNamespace }),
+    fs: new FileSystem(env.disk, args.root, files, args.mounts, options),
     hostname: args.hostname,
     version: args.version,
     capabilities,
@@ -128,19 +113,19 @@ export function runContainer(
     workload: args.workload,
     tasks,
     group,
-    nextPid: pidNamespace !== undefined ? env.pid : args.argv.length === 0 ? 2 : 1,
+    firstPid: args.firstPid,
+    nextPid: args.firstPid ?? (args.argv.length === 0 ? firstForkedPid(env) : env.pid),
   };
   const primary = args.argv.length === 0 ? undefined : primaryStreams(env, args, () => interruptGroup(first));
   const serve = (exchange: Exchange): void =>
     exchange.request.path === ATTACH_PATH
       ? primary?.attach(exchange)
-      : executeBeside(context, { ...args, env: [...vars] }, exchange);
-  serveHttp(env, containerSocket(env.name), serve, { protocol: 'cri' });
+      : serveTasks(context, { vars, cwd: args.cwd, image: lower }, exchange);
+  serveHttp(env, taskSocket(env.name), serve, { protocol: 'cri' });
   if (primary === undefined) return;
   const first: Task = new Task(context, { argv: args.argv, vars, cwd: args.cwd, ...primary.streams });
   group.holdFiles(args.tmpfsBytes ?? 0);
-  // The first processes of other containers have the pids in between.
-  if (pidNamespace !== undefined) context.nextPid = env.pid * 1_000;
+  if (args.firstPid === undefined) context.nextPid = firstForkedPid(env);
   env.onSignal((signal) => first.signal(signal === 'SIGTERM' ? args.stopSignal : (signalOf(signal) ?? 'TERM')));
   const found = lookUp(content.commands, context.fs, args.argv[0] ?? '', args.cwd, searchOf(args));
   if ('error' in found) {
@@ -153,44 +138,7 @@ export function runContainer(
   });
 }
 
-export function execError(commands: CommandTable, word: string, error: string): string {
-  const missing = missingInImage(commands, word);
-  return `exec: "${word}": ${error}${missing === undefined ? '' : ` (${missing})`}`;
-}
-
 export const searchOf = ({ env }: ContainerArgs): Search => ({ path: new Map(env).get('PATH'), byRuntime: true });
-
-/** Runs `kubectl exec`, exec probes and hooks with the container's files, environment and network. */
-function executeBeside(context: ContainerContext, args: ContainerArgs, exchange: Exchange): void {
-  const body = parseExec(exchange.request.body);
-  const { env } = context;
-  const found = lookUp(context.commands, context.fs, body.argv[0] ?? '', args.cwd, searchOf(args));
-  const stream = exchange.start(200);
-  const output = new PacedOutput(env, body.tty ? SCREEN_BURST : STREAM_BURST);
-  const finish = (result: ExecResult): void =>
-    output.afterwards(() => {
-      stream.send(JSON.stringify(result), 3);
-      stream.end();
-    });
-  if ('error' in found) return finish({ notFound: execError(context.commands, body.argv[0] ?? '', found.error) });
-  const { terminal, streams, receive, end } = processStreams(env, output, {
-    ...body,
-    send: (text, channel) => stream.send(text, channel),
-    onInterrupt: () => interruptGroup(task),
-  });
-  const vars = new Map([...args.env, ...(body.tty ? ([['TERM', 'xterm']] as const) : [])]);
-  const task: Task = new Task(context, { argv: body.argv, vars, cwd: args.cwd, ...streams });
-  terminal?.greet();
-  exchange.on({
-    data: receive,
-    end,
-    closed: () => {
-      end();
-      if (body.tty) task.signal('HUP');
-    },
-  });
-  env.spawn(async () => finish({ code: await runTask(task, found.command) }));
-}
 
 /** The package manager tells the distribution. */
 function rootDirectories(commands: CommandTable): readonly string[] {
@@ -213,7 +161,4 @@ const DEBIAN = ['debian', '12.12'] as const;
 /** Reads the runtime's arguments. */
 function parseArgs(args: unknown): ContainerArgs {
   return args as ContainerArgs;
-}
-function parseExec(text: string): ExecBody {
-  return JSON.parse(text) as ExecBody;
 }

@@ -31,6 +31,7 @@ export const REAL_OPTIONS: Readonly<Record<string, string>> = {
     e,ignore-errors x,parallel r,transport= tls-sni= tls-ca= tls-cert= tls-key=`,
   'crictl images': 'v,verbose q,quiet f,filter= o,output= digests no-trunc pinned',
   'crictl inspect': 'o,output= q,quiet template= name= namespace= p,pod= image= s,state= label= l,latest n,last= a,all',
+  'crictl inspectp': 'o,output= q,quiet template= name= namespace= s,state= label= l,latest n,last=',
   'crictl logs': 'f,follow p,previous r,reopen tail= limit-bytes= since= t,timestamps s,stream=',
   'crictl pods': 'id= name= namespace= s,state= label= v,verbose q,quiet o,output= l,latest n,last= no-trunc',
   'crictl ps': `v,verbose id= name= p,pod= image= s,state= label= q,quiet o,output= a,all l,latest n,last= no-trunc

@@ -22,7 +22,7 @@ export const TOOLS: Usages = {
   'apt-cache': { ...OPEN, subcommands: 'madison policy show' },
   'apt-mark': { ...OPEN, subcommands: 'hold showhold unhold' },
   crictl: {
-    subcommands: 'config exec help images inspect logs pods ps pull rm rmi rmp stats stop stopp version',
+    subcommands: 'config exec help images inspect inspectp logs pods ps pull rm rmi rmp stats stop stopp version',
     reads: 'config help image-endpoint runtime-endpoint',
     skips: 'timeout',
     warns: '*',
@@ -33,6 +33,7 @@ export const TOOLS: Usages = {
   'crictl config': { reads: 'get list set' },
   'crictl exec': { reads: 'i t', skips: 's', ownOperands: 0, splits: true },
   'crictl inspect': { reads: 'output template' },
+  'crictl inspectp': { reads: 'output template' },
   'crictl logs': { reads: 'f tail' },
   'crictl pods': { reads: 'name q' },
   'crictl ps': { reads: 'a name q' },

@@ -1,11 +1,11 @@
 // Connects a container's processes with the runtime: through pipes, or through a terminal.
-import type { Env } from '../../../sim/env.ts';
-import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
-import { PacedOutput, SCREEN_BURST } from '../../../unix/paced-output.ts';
-import { Pipe } from '../../../unix/pipe.ts';
-import type { TaskStart } from '../../../unix/task.ts';
-import { CONTROL_CHANNEL, CTRL_C, CTRL_D, type TerminalEvent } from '../../../unix/terminal/messages.ts';
-import { Terminal } from '../../../unix/terminal/terminal.ts';
+import type { Env } from '../../sim/env.ts';
+import type { Exchange, HttpStream } from '../../sim/net/http.ts';
+import { PacedOutput, SCREEN_BURST } from '../paced-output.ts';
+import { Pipe } from '../pipe.ts';
+import type { TaskStart } from '../task.ts';
+import { CONTROL_CHANNEL, CTRL_C, CTRL_D, type TerminalEvent } from './messages.ts';
+import { Terminal } from './terminal.ts';
 
 /** On the container's socket, a stream to the terminal of its first process. */
 export const ATTACH_PATH = '/attach';
@@ -17,6 +17,8 @@ interface Wanted {
 
 interface Options extends Wanted {
   readonly send: (text: string, channel: number) => void;
+  /** The client is a process that has only moved to other namespaces, so it sends input on request and keeps stderr apart. */
+  readonly isRelayed?: boolean | undefined;
   readonly onEvent?: (event: TerminalEvent) => void;
   readonly onInterrupt: () => void;
 }
@@ -29,12 +31,13 @@ interface ProcessStreams {
 }
 
 export function processStreams(env: Env, output: PacedOutput, options: Options): ProcessStreams {
-  const { stdin, tty, send, onEvent, onInterrupt } = options;
+  const { stdin, tty, isRelayed, send, onEvent, onInterrupt } = options;
   const stdout = output.sink((text) => send(text, 1));
-  const stderr = tty ? stdout : output.sink((text) => send(text, 2));
+  const stderr = tty && !isRelayed ? stdout : output.sink((text) => send(text, 2));
   if (!tty || !stdin) {
     const pipe = new Pipe(env);
     if (!stdin) pipe.close();
+    if (isRelayed) pipe.onStarved = () => send(JSON.stringify({ kind: 'read' }), CONTROL_CHANNEL);
     return {
       terminal: undefined,
       streams: { stdin: pipe, stdout, stderr, tty },

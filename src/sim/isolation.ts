@@ -1,0 +1,38 @@
+// What makes a process a container: the namespaces that it runs in, and its cgroup.
+
+/** In the order of /proc/PID/ns. Every process is in the machine's user and time namespaces. */
+export const NAMESPACE_TYPES = ['cgroup', 'ipc', 'mnt', 'net', 'pid', 'time', 'user', 'uts'] as const;
+export type NamespaceType = (typeof NAMESPACE_TYPES)[number];
+
+/** Each namespace is named by the PID, on the machine, of the process that it was created for. */
+export type Namespaces = Readonly<Record<NamespaceType, number>>;
+
+/** systemd's PID, which therefore stands for the machine's own namespaces. */
+export const INIT_PID = 1;
+
+/** The runtime decides this when it starts a process. The machine's tools and the page both read it. */
+export interface Isolation {
+  /** The IDs of the container and of its Pod's sandbox. They are equal for pause. */
+  readonly container: string;
+  readonly sandbox: string;
+  /** The name of the container's program. */
+  readonly command: string;
+  /** The existing namespaces that the process joins. As in an OCI spec, it gets a new one of every other type. */
+  readonly joins: Partial<Namespaces>;
+  /** The PID in its own PID namespace. Absent in the machine's. */
+  readonly innerPid?: number | undefined;
+  /** A path below /sys/fs/cgroup. */
+  readonly cgroup: string;
+}
+
+export function namespacesOf(pid: number, isolation: Isolation | undefined): Namespaces {
+  const own = isolation === undefined ? INIT_PID : pid;
+  const created = { cgroup: own, ipc: own, mnt: own, net: own, pid: own, uts: own };
+  return { ...created, time: INIT_PID, user: INIT_PID, ...isolation?.joins };
+}
+
+/** The process name of a sandbox's shim. Its pause process has the sandbox's ID as its name. */
+export const shimName = (sandbox: string): string => `shim-${sandbox}`;
+
+export const SHIM_PROGRAM = 'containerd-shim';
+export const PAUSE_PROGRAM = 'pause';
