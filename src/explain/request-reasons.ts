@@ -7,7 +7,7 @@ import type { ServiceReason } from '../observe/diagnosis/service.ts';
 import type { Loss } from '../observe/model/history.ts';
 import { nameOfProcess } from '../observe/model/leaders.ts';
 import { PREFIX, nameIn } from '../observe/store/stored.ts';
-import { addressOf, partsOfAddress, routerOf, type Trip } from '../observe/model/trips.ts';
+import { addressOf, isLoopbackOnly, partsOfAddress, routerOf, type Trip } from '../observe/model/trips.ts';
 import type { World } from '../observe/model/world.ts';
 import { partState } from '../observe/selectors/installed-parts.ts';
 import { span } from '../observe/selectors/time-text.ts';
@@ -151,6 +151,11 @@ export function connectionTexts(world: World, trip: Trip, reason: ConnectionReas
     case 'rule':
       return [blockedText(reason.hit)];
     case 'refused':
+      if (isLoopbackOnly(trip))
+        return [
+          `Refused: ${reason.pod ? nameIn(reason.pod.pod) : 'the Pod'} listens on port ${partsOfAddress(address).port} only at 127.0.0.1.`,
+          `That address can't be reached from outside the Pod, and the request went to ${address}.`,
+        ];
       return reason.pod === undefined || reason.service === undefined
         ? [`Connection refused: nothing is listening on ${address}.`, ...listeningTexts(trip)]
         : [
@@ -169,9 +174,6 @@ export function connectionTexts(world: World, trip: Trip, reason: ConnectionReas
 
 function listeningTexts(trip: Trip): string[] {
   const open = (trip.listening ?? []).map(partsOfAddress);
-  const { port } = partsOfAddress(addressOf(trip));
-  if (open.some((address) => address.port === port))
-    return [`The Pod listens on that port only at 127.0.0.1, which can't be reached from outside it.`];
   const ports = open.flatMap((address) => (address.ip === '127.0.0.1' ? [] : String(address.port)));
   return ports.length === 0 ? [] : [`The Pod listens on ${ports.length === 1 ? 'port' : 'ports'} ${listed(ports)}.`];
 }

@@ -31,7 +31,9 @@ export const ipNetns: Command = async (task) => {
   const member = named.get(name);
   if (member === undefined) return fail(`Cannot open network namespace "${name}": ${NO_SUCH_FILE}`, 255);
   if (action === 'pids')
-    return finish(table.visible.filter(({ namespaces }) => namespaces.net === member.namespaces.net).map(({ pid }) => pid));
+    return finish(
+      table.visible.filter(({ namespaces }) => namespaces.net === member.namespaces.net).map(({ pid }) => pid),
+    );
   if (argv.length === 0) return fail('No command specified', 255);
   return (await runIn(task, table, { net: member }, argv)) ?? fail(`exec of "${argv[0]}" failed: ${NO_SUCH_FILE}`, 1);
 };

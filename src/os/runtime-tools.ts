@@ -26,7 +26,8 @@ const tasksIn = ({ all }: ProcessTable): Process[] =>
     ({ owner }) => owner.name,
   );
 
-const membersOf = ({ all }: ProcessTable, { cgroup }: Process): Process[] => all.filter((other) => other.cgroup === cgroup);
+const membersOf = ({ all }: ProcessTable, { cgroup }: Process): Process[] =>
+  all.filter((other) => other.cgroup === cgroup);
 
 async function printTable(task: Task, rows: readonly (readonly unknown[])[], padding: number, minWidth = padding) {
   let text = '';
@@ -64,7 +65,10 @@ export const ctr: Command = async (task) => {
   const isAboutTask = noun === 'tasks' && /^(ps|kill)$/.test(action) && operands.length <= 1;
   if (noun === undefined || (!isList && !isAboutTask)) {
     const creates = /^(run|create|start)$/.test(first) || /^(create|start)$/.test(action);
-    return refuse(task, `"${task.argv.join(' ')}". ${creates ? BY_HAND : `It has ${CTR_COMMANDS}, with -n ${NAMESPACE}.`}`);
+    return refuse(
+      task,
+      `"${task.argv.join(' ')}". ${creates ? BY_HAND : `It has ${CTR_COMMANDS}, with -n ${NAMESPACE}.`}`,
+    );
   }
 
   const runtime = createHttpClient(task.env, CriSocket, { protocol: 'cri' });
@@ -90,22 +94,39 @@ export const ctr: Command = async (task) => {
         ]),
       );
       const header = ['REF', 'TYPE', 'DIGEST', 'SIZE', 'PLATFORMS', 'LABELS', ''];
-      return await print(header, sortBy(rows, ([name = '']) => name), 1);
+      return await print(
+        header,
+        sortBy(rows, ([name = '']) => name),
+        1,
+      );
     }
     if (noun === 'containers') {
       const pause = `registry.k8s.io/pause:${packageRelease(task.env.disk, 'kubelet').pause}`;
-      const all = [...items.map(({ id }) => ({ id, image: pause })), ...((await list('listContainers')).containers ?? [])];
+      const all = [
+        ...items.map(({ id }) => ({ id, image: pause })),
+        ...((await list('listContainers')).containers ?? []),
+      ];
       const rows = sortBy(all, ({ id }) => id).map(({ id, image }) => [id, image, 'io.containerd.runc.v2', '']);
       return await print(['CONTAINER', 'IMAGE', 'RUNTIME', ''], rows, 4);
     }
     const table = await processTable(task);
     const tasks = namespace === NAMESPACE ? tasksIn(table) : [];
-    if (isList) return await print(['TASK', 'PID', 'STATUS', ''], tasks.map(({ owner }) => [owner.name, owner.pid, 'RUNNING']), 4);
+    if (isList)
+      return await print(
+        ['TASK', 'PID', 'STATUS', ''],
+        tasks.map(({ owner }) => [owner.name, owner.pid, 'RUNNING']),
+        4,
+      );
     const [id] = operands;
     if (id === undefined) return await fail(task, 'ctr: container id must be provided');
     const found = tasks.find(({ owner }) => owner.name === id);
     if (found === undefined) return await fail(task, `ctr: container "${id}" in namespace "${namespace}": not found`);
-    if (action === 'ps') return await print(['PID', 'INFO'], membersOf(table, found).map(({ hostPid }) => [hostPid, '-']), 4);
+    if (action === 'ps')
+      return await print(
+        ['PID', 'INFO'],
+        membersOf(table, found).map(({ hostPid }) => [hostPid, '-']),
+        4,
+      );
     if (signal === undefined) return await fail(task, 'ctr: invalid signal');
     await sendSignal(task, table, found, signal);
     return 0;
@@ -126,7 +147,9 @@ export const runc: Command = async (task) => {
   const [verb = '', id, signalName = 'TERM'] = words;
   const isQuiet = verb === 'list' && (id === '-q' || id === '--quiet');
   if (!/^(kill|list|ps|state)$/.test(verb) || (id?.startsWith('-') && !isQuiet)) {
-    const advice = /^(create|run|spec|start)$/.test(verb) ? BY_HAND : `It has list, state, ps and kill, after --root ${RUNC_ROOT}.`;
+    const advice = /^(create|run|spec|start)$/.test(verb)
+      ? BY_HAND
+      : `It has list, state, ps and kill, after --root ${RUNC_ROOT}.`;
     return refuse(task, `"${task.argv.join(' ')}". ${advice}`);
   }
   const table = await processTable(task);
@@ -136,22 +159,37 @@ export const runc: Command = async (task) => {
     ...{ rootfs: `${bundleOf(name)}/rootfs`, created: formatTime(startedAt) },
   });
   if (verb === 'list') {
-    const rows = tasks.map(stateOf).map((state) => [state.id, state.pid, state.status, state.bundle, state.created, 'root']);
+    const rows = tasks
+      .map(stateOf)
+      .map((state) => [state.id, state.pid, state.status, state.bundle, state.created, 'root']);
     const header = ['ID', 'PID', 'STATUS', 'BUNDLE', 'CREATED', 'OWNER'];
     return printTable(task, isQuiet ? rows.map((row) => row.slice(0, 1)) : [header, ...rows], 3, 12);
   }
-  const error = (text: string) => fail(task, `time="${formatTime(task.env.now())}" level=error msg=${JSON.stringify(text)}`);
-  if (id === undefined) return error(`runc: "${verb}" requires ${verb === 'state' ? 'exactly' : 'a minimum of'} 1 argument(s)`);
+  const error = (text: string) =>
+    fail(task, `time="${formatTime(task.env.now())}" level=error msg=${JSON.stringify(text)}`);
+  if (id === undefined)
+    return error(`runc: "${verb}" requires ${verb === 'state' ? 'exactly' : 'a minimum of'} 1 argument(s)`);
   const found = tasks.find(({ owner }) => owner.name === id);
   if (found === undefined) return error('container does not exist');
-  if (verb === 'ps') return (await runChild(task, ['ps', '-fp', membersOf(table, found).map(({ hostPid }) => hostPid).join()])) ?? 1;
+  if (verb === 'ps')
+    return (
+      (await runChild(task, [
+        'ps',
+        '-fp',
+        membersOf(table, found)
+          .map(({ hostPid }) => hostPid)
+          .join(),
+      ])) ?? 1
+    );
   if (verb === 'state') {
     const { sandbox } = found.owner.isolation ?? {};
     const annotations = {
       'io.kubernetes.cri.container-type': sandbox === id ? 'sandbox' : 'container',
       'io.kubernetes.cri.sandbox-id': sandbox,
     };
-    await task.print(`${JSON.stringify({ ociVersion: '1.2.1', ...stateOf(found), annotations, owner: '' }, null, 2)}\n`);
+    await task.print(
+      `${JSON.stringify({ ociVersion: '1.2.1', ...stateOf(found), annotations, owner: '' }, null, 2)}\n`,
+    );
     return 0;
   }
   const signal = signalOf(signalName);

@@ -63,10 +63,13 @@ interface EnteredArgs extends Pick<ContainerContext, 'hostname' | 'firstPid'> {
   readonly env: readonly (readonly [string, string])[];
 }
 
-const withoutPodTables: Command = (task) => refuse(task, "the tables of a Pod's network namespace. The machine has the rules.");
+const withoutPodTables: Command = (task) =>
+  refuse(task, "the tables of a Pod's network namespace. The machine has the rules.");
 const POD_NETWORK_COMMANDS: CommandTable = {
   ip: checked('ip', podIp),
-  ...Object.fromEntries(['conntrack', 'iptables', 'iptables-restore', 'iptables-save'].map((name) => [name, withoutPodTables])),
+  ...Object.fromEntries(
+    ['conntrack', 'iptables', 'iptables-restore', 'iptables-save'].map((name) => [name, withoutPodTables]),
+  ),
 };
 
 function commandOf(body: string): RunRequest | undefined {

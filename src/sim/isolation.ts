@@ -32,7 +32,7 @@ export function namespacesOf(pid: number, isolation: Isolation | undefined): Nam
 }
 
 /** The process name of a sandbox's shim. Its pause process has the sandbox's ID as its name. */
-export const shimName = (sandbox: string): string => `shim-${sandbox}`;
+export const shimName = (sandbox: string): string => `${sandbox}.shim`;
 
 export const SHIM_PROGRAM = 'containerd-shim';
 export const PAUSE_PROGRAM = 'pause';

@@ -50,7 +50,10 @@ const WAYS_OUT: readonly (readonly [names: string, advice: string])[] = [
   ['stern', 'Use kubectl logs -l LABEL --prefix -f instead.'],
   ['tc', "The laptop's fault command delays or drops packets."],
   ['tcpdump', 'The map shows the traffic, and the Messages panel lists it.'],
-  ['unshare', "Only the runtime creates namespaces here. Run a Pod, and enter its namespaces with a machine's nsenter."],
+  [
+    'unshare',
+    "Only the runtime creates namespaces here. Run a Pod, and enter its namespaces with a machine's nsenter.",
+  ],
   ['bunzip2 bzip2 unxz unzip xz zip', 'Use tar and gzip instead.'],
   [CLUSTER_TOOLS, 'Use kubectl or helm if the guide offers that way, or else skip this step.'],
 ];

@@ -91,7 +91,8 @@ export async function crictl(argv: readonly string[], io: CrictlIo): Promise<num
   // An invalid expression matches no name.
   const named = regexpOf(name === 'ps' || name === 'pods' ? (takeValue(rest, '--name') ?? '') : '') ?? /(?!)/;
   const tail = name === 'logs' ? Number(takeValue(rest, '--tail') ?? Infinity) : Infinity;
-  const valueOf = (flag: string): string | undefined => (name.startsWith('inspect') ? takeValue(rest, flag) : undefined);
+  const valueOf = (flag: string): string | undefined =>
+    name.startsWith('inspect') ? takeValue(rest, flag) : undefined;
   const format = { output: valueOf('--output') ?? 'json', template: valueOf('--template') ?? '' };
   const isExec = name === 'exec';
   const first = rest.findIndex((word) => !word.startsWith('-'));

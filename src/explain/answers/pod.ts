@@ -22,6 +22,7 @@ import { missingWork } from './duties.ts';
 import { evictionOf } from './eviction.ts';
 import { answerOfLoad } from './load.ts';
 import { placementOf } from './placement.ts';
+import { answerOfSandboxLoss } from './sandbox.ts';
 import { answerOfWaitingPod } from './waiting.ts';
 
 /** A running container holds up its Pod after this time if it reports errors. */
@@ -32,8 +33,19 @@ const INIT_GRACE = 60 * SECOND;
 const SIDECAR_HINT =
   'A Pod finishes only when all its containers have. A helper that should stop with the others must be a sidecar: an init container with restartPolicy Always.';
 
-/** Why a pod is in its present state: what its API object says, and what keeps the cluster from changing it. */
+/** Why a Pod is in its present state. The runtime knows about a lost sandbox before the API does. */
 export function answerOfPod(world: World, history: History, stored: StoredObject, epoch: Micros): Answer {
+  const reported = answerOfStatus(world, history, stored, epoch);
+  const loss = answerOfSandboxLoss({ world, history }, readAs('pods', stored));
+  if (loss === undefined) return reported;
+  const causes = loss.cause && [loss.cause];
+  if (loss.phase !== 'recovered') return { bad: true, says: loss.says, details: [loss.more], causes };
+  const details = [`${loss.says} ${loss.more}`, ...(reported.details ?? [])];
+  return { ...reported, details, ...(!reported.bad && { causes }) };
+}
+
+/** What a Pod's API object says, and what keeps the cluster from changing it. */
+function answerOfStatus(world: World, history: History, stored: StoredObject, epoch: Micros): Answer {
   const pod = readAs('pods', stored);
   const node = pod.spec?.nodeName ?? '';
   const reason = diagnosePod(world, pod, epoch + world.now);

@@ -10,6 +10,7 @@ import { parseTime } from '../../lib/time.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { blamed, enderOf } from '../../observe/diagnosis/blame.ts';
 import { isHeldUp } from '../answers/pod.ts';
+import { answerOfSandboxLoss } from '../answers/sandbox.ts';
 import { stepsToCause, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import { heartbeatGapAt } from '../questions/heartbeat-gap.ts';
@@ -69,6 +70,8 @@ export function causesOfPod(facts: Facts, pod: Partial<Pod>, at: Micros): Step[]
 /** A person has ended or paused a container. */
 export function stoppedBy(facts: Facts, pod: Partial<Pod>, at: Micros): Step[] {
   const { world, history } = facts;
+  const loss = answerOfSandboxLoss(facts, pod);
+  if (loss?.cause !== undefined && loss.cause.at <= at) return stepsFor(history, loss.cause);
   const ids = processesOf(world, pod);
   const fault = history.faults.items.findLast(
     ({ outage, at: began, until = Infinity }) =>

@@ -10,7 +10,7 @@ import { diagnoseService, leadsNowhere, readyIn, type ServiceReason } from '../.
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { Loss, Routing } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
-import { addressOf, partsOfAddress, type Trip } from '../../observe/model/trips.ts';
+import { addressOf, isLoopbackOnly, partsOfAddress, type Trip } from '../../observe/model/trips.ts';
 import { hostOf, type Revision, type SandboxState } from '../../observe/model/world.ts';
 import { objectAt, versionsOf } from '../../observe/model/writes.ts';
 import { editBehind } from '../../observe/model/firewall.ts';
@@ -197,6 +197,11 @@ function causesOfDeletion(facts: Facts, write: Revision, pod = podIn(write)): St
 
 /** Either the Service has left the port of its pods, or the pods have left the port of their Service. */
 function causesOfClosedPort(facts: Facts, pod: Partial<Pod>, trip: Trip, service: ServiceReason | undefined): Step[] {
+  // The port is right, so only the server's own settings can be to blame.
+  if (isLoopbackOnly(trip))
+    return orElse(changedWord(facts, pod, trip.at, 'localhost', 'added'), () =>
+      changedWord(facts, pod, trip.at, '127.0.0.1', 'added'),
+    );
   const target = service && lastChange(versionsOfService(facts, service), targetsOf);
   const moved = changedWord(facts, pod, trip.at, String(partsOfAddress(addressOf(trip)).port), 'removed');
   if ((moved[0]?.at ?? 0) > (target?.at ?? 0)) return moved;

@@ -1,4 +1,5 @@
 import { targetName, type Target } from '../../observe/model/target.ts';
+import { livingProcessesOf } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { Micros } from '../../sim/env.ts';
 import { commandOn, parseFault, UsageError } from '../../sim/faults/index.ts';
@@ -42,6 +43,7 @@ function physicalTarget(world: World, target: Target): PhysicalTarget | undefine
     case 'component':
       return { kind: 'process', host: target.host, name: target.program };
     case 'pod': {
+      if (target.process) return { kind: 'process', host: target.host, name: target.process.name };
       const sandbox = world.sandboxes.get(target.uid);
       const running = [...(sandbox?.containers.values() ?? [])].find((container) => container.state === 'running');
       return sandbox && running && { kind: 'process', host: sandbox.node, name: running.id };
@@ -63,7 +65,11 @@ function readScene(world: World): Scene {
   const hosts = new Map(
     [...world.machines.values()].map(({ name, state, zone }) => [
       name,
-      { name, on: state !== 'off', paused: state === 'paused', zone, processes: new Map<string, SceneProcess>() },
+      {
+        ...{ name, on: state !== 'off', paused: state === 'paused', zone },
+        processes: new Map<string, SceneProcess>(),
+        passive: new Map<string, SceneProcess>(),
+      },
     ]),
   );
   for (const { id, host, program, state } of world.processes.values()) {
@@ -71,5 +77,10 @@ function readScene(world: World): Scene {
     const name = id.slice(host.length + 1);
     hosts.get(host)?.processes.set(name, { id, name, program, paused: state === 'paused' });
   }
+  for (const sandbox of world.sandboxes.values())
+    for (const { id, program } of livingProcessesOf(sandbox)) {
+      const name = id.slice(sandbox.node.length + 1);
+      hosts.get(sandbox.node)?.passive.set(name, { id, name, program, paused: false });
+    }
   return { hosts };
 }

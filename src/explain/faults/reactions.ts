@@ -4,11 +4,13 @@ import type { Pod } from '../../api/types.gen.ts';
 import { activeHost, COMPONENTS, etcdLeader, leaseHolder, processOf } from '../../observe/model/leaders.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { machineReady } from '../../observe/model/pods.ts';
+import { sandboxOfPassive } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
 import { nodeNameOf } from '../../observe/model/node-names.ts';
 import { counted, listed, podsText } from '../../observe/selectors/words.ts';
 import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from './node-loss.ts';
 import { apiServerOf, reachOf, type Quorum, type Reach } from '../../observe/diagnosis/reach.ts';
+import { followsLoss } from '../answers/sandbox.ts';
 import { lacksRoom } from './room.ts';
 
 /** A reaction of the cluster to an outage. The page predicts only certain ones. */
@@ -155,6 +157,8 @@ export function downtimeOf(world: World, id: string): string[] {
 
 /** Describes what restarts a killed process. */
 export function restartOf(world: World, id: string): string {
+  const lost = sandboxOfPassive(world, id);
+  if (lost !== undefined) return followsLoss(world, lost, lost.pause?.id === id ? 'pause' : 'shim');
   const process = world.processes.get(id);
   if (process?.parent === undefined) return 'Its machine restarts it within seconds.';
   const { host } = process;

@@ -25,6 +25,7 @@ import { nodes } from './nodes.ts';
 import { calm, lastFault, secondCluster } from './overview.ts';
 import { pods } from './pods.ts';
 import { preemptions } from './preemptions.ts';
+import { killedProcesses } from './processes.ts';
 import { withRemovalSummary } from './removal.ts';
 import { rollouts } from './rollouts.ts';
 import { services } from './services.ts';
@@ -46,6 +47,7 @@ const RULES: readonly HeadlineRule[] = [
   rollouts,
   drains,
   jobs,
+  killedProcesses,
   news,
   pods,
   autoscalers,

@@ -84,7 +84,9 @@ export function originAt(history: History, cause: Cause): Origin {
   const { does, code = does } = sentenceOf(action);
   const fault = history.faults.items.findLast((span) => span.cause === id);
   const command = action.by === 'fault' ? (fault?.command ?? 'heal') : code;
-  return { at, text: textOf(action), command, ...(objects && { objects }) };
+  // A fault names a container by its ID, which is too long to show.
+  const summary = action.by === 'fault' && action.fault === 'kill' && `kill ${action.targets.join()}`;
+  return { at, text: textOf(action), command, ...(objects && { objects }), ...(summary && { summary }) };
 }
 
 const MAX_COMMAND = 44;

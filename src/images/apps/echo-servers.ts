@@ -25,13 +25,14 @@ const runHttpEcho: Command = async (task) => {
     await task.printError('Missing -text option or ECHO_TEXT env var!\n');
     return 127;
   }
-  const port = Number(flag(task, 'listen', ':5678').split(':').at(-1));
+  const address = flag(task, 'listen', ':5678');
+  const port = Number(address.split(':').at(-1));
   const status = Number(flag(task, 'status-code', '200')) || 200;
   const stamp = (): string => {
     const [date = '', time = ''] = logTime(task.env.now()).replace(':', ' ').split(' ');
     return `${date.split('/').reverse().join('/')} ${time}`;
   };
-  await task.printError(`${stamp()} [INFO] server is listening on :${port}\n`);
+  await task.printError(`${stamp()} [INFO] server is listening on ${address}\n`);
   return serveUntilStopped(
     task,
     port,

@@ -181,7 +181,13 @@ export class Containers {
     setLimits(this.#env.disk, id, cgroup.limits);
     // An entrypoint script passes flags on to the image's usual program.
     const command = [args.argv, family.config.cmd ?? []].map(programOf).find((name) => /^\w/.test(name));
-    const isolation = containerIsolation(record, command ?? cgroup.command, sandbox, pausePid, this.#runningIn(sandbox.id));
+    const isolation = containerIsolation(
+      record,
+      command ?? cgroup.command,
+      sandbox,
+      pausePid,
+      this.#runningIn(sandbox.id),
+    );
     const own: ContainerArgs = { ...args, tmpfsBytes, firstPid: isolation.innerPid };
     const child = this.#env.exec({
       program: workerProgram(family.program),

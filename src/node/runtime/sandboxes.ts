@@ -85,7 +85,11 @@ export class Sandboxes {
     const args = { argv: ['/pause'], hostname: config.hostname };
     start({ program: PAUSE_PROGRAM, name: id, args, ip, isolation: pauseIsolation(record) });
     const flags = ['-namespace', 'k8s.io', '-id', id, '-address', '/run/containerd/containerd.sock'];
-    start({ program: SHIM_PROGRAM, name: shimName(id), args: { argv: ['/usr/bin/containerd-shim-runc-v2', ...flags] } });
+    start({
+      program: SHIM_PROGRAM,
+      name: shimName(id),
+      args: { argv: ['/usr/bin/containerd-shim-runc-v2', ...flags] },
+    });
   }
 
   addPlugin(exchange: Exchange): void {

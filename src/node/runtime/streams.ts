@@ -198,7 +198,7 @@ function forwardInput(exchange: Exchange, running: RunningExec): void {
   });
 }
 
-/** A connection into a pod: data goes up on channel 0 and down on channel 1. Channel 2 reports errors. */
+/** A connection to a Pod's localhost, from inside its network namespace. Data goes up on channel 0 and down on channel 1. Channel 2 reports errors. */
 export function portForward(
   env: Env,
   sandboxes: Sandboxes,
@@ -210,7 +210,7 @@ export function portForward(
   const waiting: string[] = [];
   let open = false;
   const connection = env.connect(
-    `${sandbox.ip}:${port}`,
+    `127.0.0.1:${port}`,
     {
       open: () => {
         open = true;
@@ -226,7 +226,7 @@ export function portForward(
         stream.end();
       },
     },
-    { protocol: 'pod' },
+    { protocol: 'pod', from: sandbox.ip },
   );
   exchange.on({
     data: (data) => {

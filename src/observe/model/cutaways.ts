@@ -1,5 +1,5 @@
 /** The components that can be opened up, by their names in links and lessons. */
-export const CUTAWAY_NAMES = ['apiserver', 'etcd', 'controllers', 'scheduler', 'node', 'network'] as const;
+export const CUTAWAY_NAMES = ['apiserver', 'etcd', 'controllers', 'scheduler', 'node', 'runtime', 'network'] as const;
 export type CutawayName = (typeof CUTAWAY_NAMES)[number];
 
 /** What an open cutaway shows. */

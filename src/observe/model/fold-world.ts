@@ -1,5 +1,6 @@
 import { PREFIX } from '../store/stored.ts';
 import { foldStore, revisionOf, type StoreNote } from '../store/store.ts';
+import { PAUSE_PROGRAM, shimName } from '../../sim/isolation.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { assignColour } from './colours.ts';
 import { foldRaft } from './fold-raft.ts';
@@ -28,6 +29,7 @@ export function belongsInJournal(event: TraceEvent): boolean {
     case 'host':
     case 'machine':
     case 'process':
+    case 'passive':
     case 'file':
     case 'fault':
     case 'tables':
@@ -90,6 +92,9 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
     case 'process':
       putProcess(world, processAfter(world.processes.get(event.process), event));
       return 'machines';
+    case 'passive':
+      foldPassive(world, event);
+      return 'pods';
     case 'file':
       return foldFile(world, event);
     case 'fault':
@@ -171,6 +176,7 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
   const parent = event.parent === undefined ? {} : { parent: event.parent };
   const state = event.state === 'paused' ? 'paused' : 'running';
   const { ip, ownWorker } = event;
+  const isolation = event.state === 'started' ? event.isolation : before?.isolation;
   const kept = before?.skipsElection && before.state !== 'exited' && { skipsElection: before.skipsElection };
   const startedAt = event.state === 'started' ? event.at : before?.startedAt;
   const servers = before?.servers && { servers: before.servers };
@@ -179,6 +185,7 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
     ...kept,
     ...servers,
     ...version,
+    ...(isolation && { isolation }),
     id,
     host,
     program,
@@ -306,6 +313,7 @@ function foldSandbox(world: World, at: number, note: Extract<TraceNote, { type: 
   // A new sandbox starts without the containers of the one that it replaces.
   const replaced = state === 'ready' && before?.state === 'gone';
   putSandbox(world, {
+    ...(state === 'gone' ? before : { id: note.id, hostname: note.hostname, loss: before?.loss }),
     uid,
     pod,
     node,
@@ -314,6 +322,19 @@ function foldSandbox(world: World, at: number, note: Extract<TraceNote, { type: 
     containers: before === undefined || replaced ? new Map<string, ContainerState>() : before.containers,
     ...(ip === undefined ? {} : { ip }),
   });
+}
+
+function foldPassive(world: World, { process: id, program, pid, isolation, state, at, cause }: Of<'passive'>): void {
+  const host = hostOf(id);
+  const process = program === PAUSE_PROGRAM ? 'pause' : 'shim';
+  const sandbox = residentsOf(world, host).sandboxes.findLast(
+    (other) => other.id !== undefined && id === `${host}/${process === 'pause' ? other.id : shimName(other.id)}`,
+  );
+  if (sandbox?.id === undefined) return;
+  const startedAt = sandbox[process]?.startedAt ?? at;
+  const loss =
+    state === 'killed' ? ({ process, at, cause, sandbox: sandbox.id, ip: sandbox.ip } as const) : sandbox.loss;
+  putSandbox(world, { ...sandbox, loss, [process]: { id, program, pid, isolation, state, startedAt } });
 }
 
 /** The pod's own time, so that its square keeps its place when the API forgets it. */

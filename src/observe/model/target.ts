@@ -4,7 +4,14 @@ import { shownNames } from './shown-names.ts';
 export type Target =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'component'; readonly host: string; readonly program: string }
-  | { readonly kind: 'pod'; readonly uid: string; readonly key: string; readonly host: string }
+  | {
+      readonly kind: 'pod';
+      readonly uid: string;
+      readonly key: string;
+      readonly host: string;
+      /** One of its processes, by its name on the machine and as people call it. */
+      readonly process?: { readonly name: string; readonly label: string };
+    }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
   /** Without a uid: the object that has this key at the shown moment, or had it last. */
   | { readonly kind: 'object'; readonly key: string; readonly uid?: string }
@@ -28,8 +35,10 @@ export function targetName(target: Target): string {
       return shownNames(target.host);
     case 'component':
       return `${target.program} on ${target.host}`;
-    case 'pod':
-      return target.key.slice(target.key.lastIndexOf('/') + 1) || target.uid;
+    case 'pod': {
+      const name = target.key.slice(target.key.lastIndexOf('/') + 1) || target.uid;
+      return target.process ? `${target.process.label} of ${name}` : name;
+    }
     case 'link':
       return shownNames(`the link between ${target.a} and ${target.b}`);
     case 'object':

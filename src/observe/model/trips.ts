@@ -101,3 +101,7 @@ export function partsOfAddress(address: string): { readonly ip: string; readonly
   const colon = address.lastIndexOf(':');
   return { ip: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
 }
+
+/** The Pod refused the connection although that port is open, so it is open only at 127.0.0.1. */
+export const isLoopbackOnly = (trip: Trip): boolean =>
+  (trip.listening ?? []).some((address) => partsOfAddress(address).port === partsOfAddress(addressOf(trip)).port);

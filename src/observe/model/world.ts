@@ -1,6 +1,7 @@
 import { createStore, type Store, type StoredObject } from '../store/store.ts';
 import type { Action } from '../../sim/action.ts';
 import type { Micros, ProcessId, Tables } from '../../sim/env.ts';
+import type { Isolation } from '../../sim/isolation.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
 import type { EtcdMemberNote, KubeadmWaitNote, NodeUsage, RaftEntryNote, TraceNote } from '../../sim/trace.ts';
@@ -151,6 +152,7 @@ export interface ProcessState {
   readonly ip: string;
   readonly parent?: ProcessId;
   readonly ownWorker: boolean;
+  readonly isolation?: Isolation;
   /** Only components report one. */
   readonly version?: string;
   readonly skipsElection?: true;
@@ -204,7 +206,31 @@ export interface SandboxState {
   readonly state: 'ready' | 'gone';
   readonly createdAt: Micros;
   readonly ip?: string;
+  readonly id?: string | undefined;
+  readonly hostname?: string | undefined;
+  readonly shim?: SandboxProcess;
+  readonly pause?: SandboxProcess;
+  /** The last time that this sandbox, or one that it replaced, lost one of those two. */
+  readonly loss?: SandboxLoss | undefined;
   readonly containers: ReadonlyMap<string, ContainerState>;
+}
+
+export interface SandboxProcess {
+  readonly id: ProcessId;
+  readonly program: string;
+  readonly pid: number;
+  readonly isolation: Isolation | undefined;
+  readonly state: 'started' | 'stopped' | 'killed';
+  readonly startedAt: Micros;
+}
+
+export interface SandboxLoss {
+  readonly process: 'shim' | 'pause';
+  readonly at: Micros;
+  readonly cause: string | undefined;
+  /** The ID and address of the sandbox that it happened to. */
+  readonly sandbox: string;
+  readonly ip: string | undefined;
 }
 
 export interface ContainerState {

@@ -94,7 +94,7 @@ export function passiveNamed<P>(
   return scene.hosts.get(id.slice(0, slash))?.passive?.get(id.slice(slash + 1));
 }
 
-const CONTAINER_ID = /[0-9a-f]{64}$/;
+const CONTAINER_ID = /^[0-9a-f]{64}(\.shim)?$/;
 
 /** A container's process is named by its id, which tells people nothing. */
 export function nameOf({ name, program }: SceneProcess): string {

@@ -1,5 +1,5 @@
 import { endPassive, kill } from '../kernel/processes.ts';
-import { calledIn, onlyWord, passiveNamed, processNamed, usage, type Fault } from './fault.ts';
+import { calledIn, onlyWord, passiveNamed, processNamed, usage, UsageError, type Fault } from './fault.ts';
 
 export const killFault: Fault<{ readonly process: string }> = {
   name: 'kill',
@@ -11,6 +11,7 @@ export const killFault: Fault<{ readonly process: string }> = {
   parse(words, scene) {
     const word = onlyWord(words, killFault);
     if (!word.includes('/')) throw usage(killFault);
+    if (word.endsWith('/systemd')) throw new UsageError('systemd is PID 1, which Linux protects from SIGKILL');
     return { process: (passiveNamed(scene, word) ?? processNamed(scene, word)).id };
   },
   targets: ({ process }) => [process],

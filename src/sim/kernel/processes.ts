@@ -327,7 +327,17 @@ function recordStart(world: World, process: Process, cause: string | undefined):
   const parent = process.link?.parent === undefined ? {} : { parent: process.link.parent.id };
   world.trace.record(
     id,
-    { kind: 'process', process: id, state: 'started', program, pid, ip, ownWorker, ...parent, ...(isolation && { isolation }) },
+    {
+      kind: 'process',
+      process: id,
+      state: 'started',
+      program,
+      pid,
+      ip,
+      ownWorker,
+      ...parent,
+      ...(isolation && { isolation }),
+    },
     cause,
   );
 }

@@ -10,9 +10,13 @@ import { Unveiled } from '../widgets/unveiled.tsx';
 import { leaveCutaway, lookInside } from './open.ts';
 import css from './parts/frame.module.css';
 
-const VIEWS: Readonly<Record<CutawayName, { tab: string; title: string; View: ComponentType }>> = {
+const VIEWS: Readonly<Record<CutawayName, { tab: ReactNode; title: string; View: ComponentType }>> = {
   apiserver: {
-    tab: 'API server',
+    tab: (
+      <span>
+        API <span className={css.wide}>server</span>
+      </span>
+    ),
     title: 'Inside the API server',
     View: late(async () => (await import('./apiserver/view.tsx')).ApiServerView),
   },
@@ -23,6 +27,11 @@ const VIEWS: Readonly<Record<CutawayName, { tab: string; title: string; View: Co
     View: late(async () => (await import('./controllers/view.tsx')).ControllersView),
   },
   node: { tab: 'Node', title: 'Inside a node', View: late(async () => (await import('./node/view.tsx')).NodeView) },
+  runtime: {
+    tab: 'Runtime',
+    title: 'Inside the container runtime',
+    View: late(async () => (await import('./runtime/view.tsx')).RuntimeView),
+  },
   network: {
     tab: 'Network',
     title: 'Inside the network',
@@ -41,15 +50,18 @@ const NEEDS: Readonly<Record<CutawayName, PartName>> = {
   etcd: 'etcd',
   controllers: 'kube-controller-manager',
   node: 'kubelet',
+  runtime: 'kubelet',
   network: 'kubelet',
   scheduler: 'kube-scheduler',
 };
+
+const ICONS: Partial<Record<CutawayName, string>> = { network: 'kube-proxy', runtime: 'containerd' };
 
 const TABS = CUTAWAY_NAMES.map((value) => ({
   value,
   children: (
     <>
-      <ComponentIcon program={value === 'network' ? 'kube-proxy' : NEEDS[value]} />
+      <ComponentIcon program={ICONS[value] ?? NEEDS[value]} />
       {VIEWS[value].tab}
     </>
   ),

@@ -12,7 +12,8 @@ export function cutawayOf(target: Target | undefined): Inside | undefined {
   if (target?.kind === 'request') return { view: 'network', subject: target.id };
   if (target?.kind !== 'component') return undefined;
   if (target.program === 'kube-apiserver') return { view: 'apiserver' };
-  if (['kubelet', 'containerd'].includes(target.program)) return { view: 'node', subject: target.host };
+  if (target.program === 'kubelet') return { view: 'node', subject: target.host };
+  if (target.program === 'containerd') return { view: 'runtime', subject: target.host };
   if (target.program.endsWith('-controller-manager'))
     return { view: 'controllers', subject: `${target.host}/${target.program}` };
   if (target.program === 'kube-proxy') return { view: 'network' };

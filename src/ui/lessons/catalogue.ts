@@ -42,6 +42,7 @@ const FIRST_SEEDS: ReadonlyMap<string, number> = new Map([
   ['no-pod-network', 900_001_001],
   ['will-not-join', 900_001_001],
   ['half-upgraded', 900_002_001],
+  ['no-shell', 900_003_001],
 ]);
 
 /** The exercise behind a surprise, and its own seed. */

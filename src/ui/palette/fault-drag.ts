@@ -131,8 +131,11 @@ export function readTarget(element: HTMLElement | SVGElement): Target | undefine
       const [a = '', b = ''] = rest.split('|');
       return { kind: 'link', a, b };
     }
-    case 'pod':
-      return { kind: 'pod', uid: rest, key: element.dataset['key'] ?? '', host: element.dataset['host'] ?? '' };
+    case 'pod': {
+      const [uid = '', name] = rest.split('/');
+      const { key = '', host = '', label = '' } = element.dataset;
+      return { kind: 'pod', uid, key, host, ...(name !== undefined && { process: { name, label } }) };
+    }
     default:
       return undefined;
   }

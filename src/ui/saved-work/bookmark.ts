@@ -17,7 +17,7 @@ export interface Bookmark {
   readonly seed?: number;
   /** The epoch of the lesson's run, by which we recognize its autosave. Undefined once the student has left the lesson. */
   readonly epoch?: number | undefined;
-  /** The index of the stop at which the student left an unfinished tour. */
+  /** The stop at which the student left an unfinished tour, as in `STOP_IDS`. */
   readonly tourStop?: number | undefined;
 }
 

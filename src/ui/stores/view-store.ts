@@ -189,7 +189,7 @@ export function targetId(target: Target): string {
     case 'component':
       return `component:${target.host}/${target.program}`;
     case 'pod':
-      return `pod:${target.uid}`;
+      return `pod:${target.uid}${target.process ? `/${target.process.name}` : ''}`;
     case 'link':
       return `link:${target.a}|${target.b}`;
     case 'object':

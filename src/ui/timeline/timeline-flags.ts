@@ -39,11 +39,11 @@ const programOf = ({ subject }: Notice): string | undefined =>
   subject.kind === 'component' ? subject.program : undefined;
 
 function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
-  return faults.items.flatMap(({ at, until, healed, command, targets }): Flag[] => [
+  return faults.items.flatMap(({ at, until, healed, command, targets, text }): Flag[] => [
     {
       at,
       kind: 'fault',
-      text: shortText(command.split(/\s/)[0] ?? '', command, targets),
+      text: shortText(command.split(/\s/)[0] ?? '', command, targets, text),
       program: /\/([\w-]+)/.exec(command)?.[1],
     },
     ...(healed === undefined || until === undefined ? [] : [{ at: until, kind: 'command', text: 'healed' } as const]),

@@ -44,7 +44,7 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
     faults: history.faults.items.map((span) => {
       const until = span.until ?? now;
       const verb = span.command.split(/\s/)[0] ?? '';
-      const text = shortText(verb, span.command, span.targets);
+      const text = shortText(verb, span.command, span.targets, span.text);
       return { id: span.id, at: span.at, until, verb, text, roomy: ((until - span.at) / end) * 180 > text.length };
     }),
     elections: history.elections.items.map((span) => {
@@ -65,12 +65,14 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
   };
 }
 
-const CONTAINER_ID = /\/[0-9a-f]{64}$/;
+const CONTAINER_ID = /\/[0-9a-f]{64}(\.shim)?$/;
 
-export function shortText(verb: string, command: string, targets: readonly string[]): string {
+/** `text`: the fault's own description. */
+export function shortText(verb: string, command: string, targets: readonly string[], text = ''): string {
   const target = targets[0] ?? '';
   // The process of a container has the container's ID as its name. The command has a name that people can read.
   const typed = CONTAINER_ID.test(target) ? command.split(/\s/).find((word) => word.includes('/')) : undefined;
+  if (CONTAINER_ID.test(typed ?? '')) return shownNames(text);
   const first = shownNames(typed ?? target);
   switch (verb) {
     case 'power-off':

@@ -12,6 +12,7 @@ import { etcdStory } from '../inside/etcd/model.ts';
 import { networkStory } from '../inside/network/model.ts';
 import { nodeStory } from '../inside/node/model.ts';
 import type { Records } from '../inside/parts/story.ts';
+import { runtimeStory } from '../inside/runtime/model.ts';
 import { schedulerStory } from '../inside/scheduler/model.ts';
 import { heartbeatOf } from '../machines/node-status.ts';
 import {
@@ -195,6 +196,16 @@ function kubelet(facts: Records): Slide[] {
   });
 }
 
+function runtime(facts: Records): Slide[] {
+  const pod = clearestPlacement(facts);
+  return cutawaySlides(facts, pod && { view: 'runtime', subject: pod.uid }, runtimeStory, ({ stage, about }) => {
+    if (stage !== 'runc') return undefined;
+    return about?.role === 'pause'
+      ? 'Here is that sandbox on the machine. containerd started a shim, whose child, pause, only sleeps. It holds the Pod’s Linux namespaces, such as its network.'
+      : 'The container is an ordinary process. It joins pause’s network, but sees only its own files and processes, and a cgroup limits its memory.';
+  });
+}
+
 const service = (facts: Records): Slide[] => [
   {
     text: 'The Service selects the Ready Pods with its label, which are called its endpoints. Its address stays the same when they are replaced.',
@@ -296,7 +307,6 @@ function result(facts: Records): Slide[] {
   ];
 }
 
-/** Bookmarks store a stop's index, so add slides to the existing stops rather than inserting new ones. */
 export const STOPS: readonly Stop[] = [
   stop('A cluster is a group of machines called nodes.', [], parts),
   stop('A manifest declares the desired state.', ['kubectl'], manifest),
@@ -306,6 +316,7 @@ export const STOPS: readonly Stop[] = [
   stop('A controller compares desired and current state.', ['kube-controller-manager'], controller),
   stop('The scheduler picks a node for each Pod.', ['kube-scheduler'], scheduler),
   stop('The kubelet starts the Pod.', ['kubelet'], KUBELET_SOURCE.ask, answering(KUBELET_SOURCE, kubelet)),
+  stop('A container is a process.', ['kubelet', 'pods'], runtime),
   stop('The Service brings visitors to the Pods.', ['visitors', 'kube-proxy', 'pods'], service, traffic),
   stop(
     'A worker dies, and at first the cluster doesn’t know.',
@@ -343,3 +354,6 @@ export const STOPS: readonly Stop[] = [
   stop('The control plane survives the loss of a machine, too.', ['etcd'], LEADER_LOSS.ask, election),
   stop('Two machines are down, and the shop still responds.', ['visitors', 'pods'], answering(LEADER_LOSS, result)),
 ];
+
+/** Bookmarks store these numbers, in the order of the stops. A new stop takes the next free one, wherever it is inserted. */
+export const STOP_IDS: readonly number[] = [0, 1, 2, 3, 4, 5, 6, 7, 13, 8, 9, 10, 11, 12];

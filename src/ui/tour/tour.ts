@@ -13,7 +13,7 @@ import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { MANIFEST } from './manifest.ts';
 import type { Scene, Slide } from './stop.ts';
-import { STOPS } from './stops.ts';
+import { STOP_IDS, STOPS } from './stops.ts';
 
 const TERMINAL = 1;
 /** In virtual time. */
@@ -94,7 +94,7 @@ export class Tour {
     const isLatest = reachedAt === this.state.getState().slides.at(-1)?.reachedAt;
     this.#run.playhead.lookAt(at ?? (isLatest ? reachedAt : reachedAt - 1));
     this.#run.playhead.setSpeed(1);
-    recordTourStop(slide.stop, slide.stop === STOPS.length - 1);
+    recordTourStop(STOP_IDS[slide.stop] ?? 0, slide.stop === STOPS.length - 1);
   }
 
   hasMore(): boolean {
@@ -184,7 +184,7 @@ export class Tour {
 
 export const tours = new WeakMap<Run, Tour>();
 
-/** The tour starts a cluster of its own, because its text describes the default one. `stop` is the index of the stop to begin at. */
+/** The tour starts a cluster of its own, because its text describes the default one. `stop` is the ID of the stop to begin at. */
 export async function openTour(page: Page, { placement, fixed, topology }: OpenOptions, stop = 0): Promise<void> {
   const { version } = parseTopology(topology);
   const opening = page.open({ ...optionsOf(1, { version }, page.hasGateway), ...(fixed && { placement, fixed }) });
@@ -193,5 +193,5 @@ export async function openTour(page: Page, { placement, fixed, topology }: OpenO
   const tour = new Tour(run);
   tours.set(run, tour);
   run.view.getState().set({ isTouring: true, mode: 'machines' });
-  if (await opening) await tour.start(Math.max(0, Math.min(stop, STOPS.length - 1)));
+  if (await opening) await tour.start(Math.max(0, STOP_IDS.indexOf(stop)));
 }

@@ -18,12 +18,16 @@ export const NETNS_FOLDER = '/run/netns';
 
 /** `owner`: as in Namespaces. */
 export const inodeOf = (type: NamespaceType, owner: number): number =>
-  owner === INIT_PID ? MACHINE_INODES[type] : FIRST_INODE + owner * NAMESPACE_TYPES.length + NAMESPACE_TYPES.indexOf(type);
+  owner === INIT_PID
+    ? MACHINE_INODES[type]
+    : FIRST_INODE + owner * NAMESPACE_TYPES.length + NAMESPACE_TYPES.indexOf(type);
 
 /** The Pods' network namespaces by the names that containerd gives them, oldest first. Each has one of its processes. */
 export function networkNamespaces({ all }: ProcessTable): ReadonlyMap<string, Process> {
   const inPods = all.filter(({ namespaces, owner }) => namespaces.net !== INIT_PID && owner.isolation?.sandbox);
-  return new Map(inPods.map((process) => [`cni-${uuidText(process.owner.isolation?.sandbox.slice(0, 32) ?? '')}`, process]));
+  return new Map(
+    inPods.map((process) => [`cni-${uuidText(process.owner.isolation?.sandbox.slice(0, 32) ?? '')}`, process]),
+  );
 }
 
 interface Namespace {
@@ -38,8 +42,13 @@ const LETTERS = { list: 'l', noheadings: 'n', notruncate: 'u', output: 'o', task
 const NUMERIC_COLUMNS = ['NS', 'NPROCS', 'PID', 'PPID', 'UID', 'NETNSID'];
 
 export const lsns: Command = async (task) => {
-  const { flags, values, repeated, operands, unknown } = parseOptions(withLetters(task.argv.slice(1), LETTERS), 'lnu', 'opt');
-  if (unknown !== undefined || operands.length > 0) return refuse(task, unknown ? `the option -${unknown}` : operands.join(' '));
+  const { flags, values, repeated, operands, unknown } = parseOptions(
+    withLetters(task.argv.slice(1), LETTERS),
+    'lnu',
+    'opt',
+  );
+  if (unknown !== undefined || operands.length > 0)
+    return refuse(task, unknown ? `the option -${unknown}` : operands.join(' '));
   const types = repeated.get('t');
   const wrongType = types?.find((type) => !NAMESPACE_TYPES.some((known) => known === type));
   if (wrongType !== undefined) return fail(task, `unknown namespace type: ${wrongType}`);
@@ -54,7 +63,10 @@ export const lsns: Command = async (task) => {
   const rows = NAMESPACE_TYPES.filter((type) => types?.includes(type) ?? true)
     .flatMap((type) =>
       [...groupBy(table.visible, ({ namespaces }) => String(namespaces[type]))].map(([owner, members]): Namespace => ({
-        type, members, inode: inodeOf(type, Number(owner)), first: members[0],
+        type,
+        members,
+        inode: inodeOf(type, Number(owner)),
+        first: members[0],
       })),
     )
     .filter(({ members }) => !values.has('p') || members.some((member) => member === wanted))
@@ -64,7 +76,9 @@ export const lsns: Command = async (task) => {
   const widths = names.map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)));
   for (const row of rows) {
     const cells = row.map((text, index) =>
-      NUMERIC_COLUMNS.includes(names[index] ?? '') ? text.padStart(widths[index] ?? 0) : text.padEnd(widths[index] ?? 0),
+      NUMERIC_COLUMNS.includes(names[index] ?? '')
+        ? text.padStart(widths[index] ?? 0)
+        : text.padEnd(widths[index] ?? 0),
     );
     await task.print(`${cells.join(' ').trimEnd()}\n`);
   }

@@ -44,7 +44,8 @@ export const nsenter: Command = async (task) => {
       else if (name === 't' || name === 'target') target = (value ?? words.shift() ?? '').trim();
       else if (name === 'a' || name === 'all') for (const each of NAMESPACE_TYPES) files.set(each, undefined);
       else if (['F', 'no-fork', 'r', 'root', 'w', 'wd'].includes(name)) await warnOfMissing(task, `the option ${word}`);
-      else return refuse(task, `the option ${word}. It has -t PID, and -a, -C, -i, -m, -n, -p or -u for the namespaces.`);
+      else
+        return refuse(task, `the option ${word}. It has -t PID, and -a, -C, -i, -m, -n, -p or -u for the namespaces.`);
     }
   }
   if (target !== undefined && !/^\d+$/.test(target)) return fail(task, `failed to parse pid: '${target}'`);
@@ -52,7 +53,8 @@ export const nsenter: Command = async (task) => {
   const table = await processTable(task);
   const members: Partial<Record<NamespaceType, Process>> = {};
   for (const [type, file] of files) {
-    if (file === undefined && target === undefined) return fail(task, `neither filename nor target pid supplied for ns/${type}`);
+    if (file === undefined && target === undefined)
+      return fail(task, `neither filename nor target pid supplied for ns/${type}`);
     const path = file ?? `/proc/${target}/ns/${type}`;
     const member =
       table.find(Number(/^\/proc\/(\d+)\/ns\//.exec(path)?.[1])) ??
@@ -95,12 +97,16 @@ export async function runIn(
 function specOf(task: Task, { self, all }: ProcessTable, members: Partial<Record<NamespaceType, Process>>): ExecSpec {
   const { env } = task;
   const memberOf = (type: NamespaceType): Process => members[type] ?? self;
-  const joins = Object.fromEntries(NAMESPACE_TYPES.map((type) => [type, memberOf(type).namespaces[type]])) as Namespaces;
-  const neighbours = (type: NamespaceType): Process[] => all.filter(({ namespaces }) => namespaces[type] === joins[type]);
+  const joins = Object.fromEntries(
+    NAMESPACE_TYPES.map((type) => [type, memberOf(type).namespaces[type]]),
+  ) as Namespaces;
+  const neighbours = (type: NamespaceType): Process[] =>
+    all.filter(({ namespaces }) => namespaces[type] === joins[type]);
   // The machine's own entry for systemd has the address of whoever asked.
   const ip = neighbours('net').find(({ hostPid }) => hostPid !== INIT_PID)?.owner.ip ?? env.ip;
   const names = joins.uts === INIT_PID ? [] : neighbours('uts').map(({ owner }) => owner.args['hostname']);
-  const innerPid = joins.pid === INIT_PID ? undefined : Math.max(...neighbours('pid').map((other) => other.innerPid ?? 0)) + 1;
+  const innerPid =
+    joins.pid === INIT_PID ? undefined : Math.max(...neighbours('pid').map((other) => other.innerPid ?? 0)) + 1;
   const { program, args } = memberOf('mnt').owner;
   const own: JsonObject = {
     argv: [],

@@ -31,7 +31,9 @@ export async function mountProc(task: Task): Promise<void> {
       if (name === 'list' || name === 'linkTarget' || name === 'copy') return view[name].bind(view);
       return (path: string, ...rest: unknown[]): unknown => {
         const [files, inner] = view.resolve(path);
-        return name === 'realPath' && files !== base ? path : Reflect.apply(files[name] as () => unknown, files, [inner, ...rest]);
+        return name === 'realPath' && files !== base
+          ? path
+          : Reflect.apply(files[name] as () => unknown, files, [inner, ...rest]);
       };
     },
   });
@@ -57,24 +59,35 @@ class ProcView {
     const [, link, inner = ''] = /^(root|cwd)(\/.*)?$/.exec(rest) ?? [];
     if (process !== undefined && link !== undefined)
       return [this.#rootOf(process), `${link === 'cwd' ? (process.task?.cwd ?? '') : ''}${inner}`.replace(/^\/*/, '/')];
-    if (process !== undefined) return [this.#readOnly(this.#filesOf(process), '/process'), `/process/${rest}`.replace(/\/$/, '')];
+    if (process !== undefined)
+      return [this.#readOnly(this.#filesOf(process), '/process'), `/process/${rest}`.replace(/\/$/, '')];
     if (this.#isMachine && path.startsWith(`${CGROUP_MOUNT}/kubepods.slice`))
       return [this.#readOnly(this.#cgroups(), CGROUP_MOUNT), path];
     if (!this.#isMachine || !path.replace(/^\/var/, '').startsWith(NETNS_FOLDER)) return [this.#base, path];
     const names = [DIRECTORY_MARK, ...networkNamespaces(this.#table).keys()];
-    return [this.#readOnly(names.map((name) => [name, '']), NETNS_FOLDER), path.replace(/^\/var/, '')];
+    return [
+      this.#readOnly(
+        names.map((name) => [name, '']),
+        NETNS_FOLDER,
+      ),
+      path.replace(/^\/var/, ''),
+    ];
   }
 
   list(path: string): readonly string[] {
     const [files, inner] = this.resolve(path);
-    return [...(path === '/proc' ? [...this.#table.visible.map(({ pid }) => String(pid)), 'self'] : []), ...files.list(inner)];
+    return [
+      ...(path === '/proc' ? [...this.#table.visible.map(({ pid }) => String(pid)), 'self'] : []),
+      ...files.list(inner),
+    ];
   }
 
   linkTarget(path: string): string | undefined {
     const { process, rest } = this.#split(path);
     const type = NAMESPACE_TYPES.find((name) => rest === `ns/${name}`);
     if (process !== undefined && type !== undefined) return `${type}:[${inodeOf(type, process.namespaces[type])}]`;
-    if (process !== undefined && (rest === 'root' || rest === 'cwd')) return (rest === 'cwd' && process.task?.cwd) || '/';
+    if (process !== undefined && (rest === 'root' || rest === 'cwd'))
+      return (rest === 'cwd' && process.task?.cwd) || '/';
     const [files, inner] = this.resolve(path);
     return files.linkTarget(inner);
   }
@@ -112,7 +125,10 @@ class ProcView {
     const upper = root ?? rootfs;
     if (typeof upper !== 'string') throw new FileError(NO_SUCH_FILE);
     const readOnlyRoot = isObject(security) && security['readonlyRootfs'] === true;
-    return new FileSystem(disk, upper, new Map(process.report?.image), mounts as unknown as MountPoint[], { user, readOnlyRoot });
+    return new FileSystem(disk, upper, new Map(process.report?.image), mounts as unknown as MountPoint[], {
+      user,
+      readOnlyRoot,
+    });
   }
 
   #filesOf(process: Process): (readonly [string, string])[] {

@@ -41,7 +41,15 @@ const STATE = column('S', 1, ({ state }) => state);
 /** The simulation doesn't measure the CPU time of single processes. */
 const COLUMNS: Readonly<Record<string, Column>> = {
   ...{ '%cpu': CPU, pcpu: CPU, '%mem': MEMORY, pmem: MEMORY, args: ARGS, command: ARGS, comm: COMM, s: STATE },
-  ...{ state: STATE, start_time: START, tt: TTY, tty: TTY, user: USER, euser: USER, ruser: { ...USER, header: 'RUSER' } },
+  ...{
+    state: STATE,
+    start_time: START,
+    tt: TTY,
+    tty: TTY,
+    user: USER,
+    euser: USER,
+    ruser: { ...USER, header: 'RUSER' },
+  },
   bsdtime: column('TIME', 6, () => '0:00'),
   c: column('C', 2, (process) => Math.min(99, Math.round(cpuOf(process)))),
   cgroup: column('CGROUP', -27, ({ cgroup }) => `0::${cgroup}`),
@@ -124,7 +132,8 @@ export const ps: Command = async (task) => {
   return listed.length > 0 ? 0 : 1;
 };
 
-const compare = (a: string | number, b: string | number): number => Number(a) - Number(b) || Number(a > b) - Number(a < b);
+const compare = (a: string | number, b: string | number): number =>
+  Number(a) - Number(b) || Number(a > b) - Number(a < b);
 
 /** BusyBox always lists every process, and has its own widths. */
 export const busyboxPs: Command = async (task) => {
@@ -139,14 +148,21 @@ export const busyboxPs: Command = async (task) => {
     each.width > 0 ? { ...each, width: 5, header: each.header.padEnd(each.header === '' ? 0 : 5) } : each,
   );
   const { visible } = await processTable(task);
-  await print(task, columns, visible.map((process) => [process, '']), true);
+  await print(
+    task,
+    columns,
+    visible.map((process) => [process, '']),
+    true,
+  );
   return 0;
 };
 
 /** Leaves out the reader of ps's output on a machine, as if ps had been faster. Stored runs rely on `ps aux | grep` failing. */
 function listable(task: Task, { visible }: ProcessTable): Process[] {
   const readers = [...task.context.tasks.values()].filter(({ stdin }) => Object.is(stdin, task.stdout));
-  return visible.filter(({ owner, hostPid }) => owner.program !== 'sshd' || !readers.some(({ pid }) => pid === hostPid));
+  return visible.filter(
+    ({ owner, hostPid }) => owner.program !== 'sshd' || !readers.some(({ pid }) => pid === hostPid),
+  );
 }
 
 async function parse(task: Task, table: ProcessTable): Promise<Options> {
@@ -254,6 +270,8 @@ async function print(task: Task, columns: readonly Column[], rows: readonly Row[
     });
     return `${padded.join(' ')}\n`;
   };
-  if (hasHeader && columns.some(({ header }) => header !== '')) await task.print(line(columns.map(({ header }) => header)));
-  for (const [process, branch] of rows) await task.print(line(columns.map(({ value }) => value(process, task, branch))));
+  if (hasHeader && columns.some(({ header }) => header !== ''))
+    await task.print(line(columns.map(({ header }) => header)));
+  for (const [process, branch] of rows)
+    await task.print(line(columns.map(({ value }) => value(process, task, branch))));
 }

@@ -98,7 +98,9 @@ export const pgrep: Command = async (task) => {
         ? 'no matching criteria specified'
         : undefined;
   if (pattern === undefined || problem !== undefined) {
-    const text = problem ? `${problem}\nTry \`${task.name} --help' for more information.` : `bad regex '${source}': Invalid regexp`;
+    const text = problem
+      ? `${problem}\nTry \`${task.name} --help' for more information.`
+      : `bad regex '${source}': Invalid regexp`;
     await task.printError(`${task.name}: ${text}\n`);
     return 2;
   }

@@ -104,8 +104,7 @@ async function ownersOf(task: Task): Promise<readonly HostProcess[]> {
   const { env, context } = task;
   const bootedAt = env.now() - env.uptime();
   const plain = { parent: 0, ip: env.ip, startedAt: bootedAt, isolation: undefined, paused: false, passive: false };
-  if (!runsOnMachine(context))
-    return [{ ...plain, pid: env.pid, name: env.name, program: env.name, args: {} }];
+  if (!runsOnMachine(context)) return [{ ...plain, pid: env.pid, name: env.name, program: env.name, args: {} }];
   const answer = env.deferred<MachineState>();
   env.services.inspect('', (machine) => answer.resolve(machine));
   const { processes } = await task.wait(answer.promise);
@@ -158,7 +157,10 @@ function processesIn(viewer: Task, owner: HostProcess, report: Report | undefine
     const isOrphan = task?.parentHostPid !== undefined && !tasks.some((other) => other.hostPid === task.parentHostPid);
     return {
       ...{ pid: hostPid, hostPid, name, comm: name.slice(0, 15), argv, owner, task, report },
-      ppid: isOrphan || (program === 'sshd' && !isMain && !task?.parentHostPid) ? owner.pid : (task?.parentHostPid ?? parent),
+      ppid:
+        isOrphan || (program === 'sshd' && !isMain && !task?.parentHostPid)
+          ? owner.pid
+          : (task?.parentHostPid ?? parent),
       innerPid: isolation?.innerPid && (task?.pid ?? isolation.innerPid),
       user: task?.user ?? (owner.passive && program === PAUSE_PROGRAM ? PAUSE_USER : ROOT_USER),
       state: owner.paused ? 'T' : isRunning ? 'R' : 'S',

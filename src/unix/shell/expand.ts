@@ -290,7 +290,8 @@ async function globField(shell: Expander, field: string): Promise<readonly strin
       const isPlain = !hasWildcard(segment);
       const plain = unescapePattern(segment);
       // A plain name must exist only at the end, because no directory lists `..`.
-      const names = isPlain && index < segments.length - 1 ? [plain] : ((await shell.list(resolvePath(shell.cwd, base))) ?? []);
+      const names =
+        isPlain && index < segments.length - 1 ? [plain] : ((await shell.list(resolvePath(shell.cwd, base))) ?? []);
       await shell.pace(LIST_STEPS + names.length);
       for (const name of names)
         if (

@@ -23,7 +23,7 @@ export const CKAD = curriculumOf('ckad', {
   'ckad/design': [
     ['Building and changing images', 'own-image'],
     ['Choosing a workload type', 'first-deployment jobs stateful-sets', 'DaemonSets'],
-    ['Multi-container Pods', 'init-containers stuck-at-start'],
+    ['Multi-container Pods', 'init-containers what-is-a-pod stuck-at-start'],
     ['Persistent and ephemeral volumes', 'init-containers volumes stateful-sets no-database'],
   ],
   'ckad/deployment': [
@@ -82,7 +82,10 @@ export const CKA = curriculumOf('cka', {
     ['Cluster components', 'slow-disk dead-webhook always-pending render-outage openai-outage'],
     ['Monitoring resource usage', 'autoscaling too-few-pods noisy-neighbour cpu-limit', 'Node-level usage'],
     ['Container output', 'look-inside stuck-at-start'],
-    ['Services and the network', 'packet-rules no-answer no-connection refused no-calls now-and-then no-pod-network'],
+    [
+      'Services and the network',
+      'packet-rules no-answer no-connection refused no-calls now-and-then no-pod-network no-shell',
+    ],
   ],
   'cka/architecture': [
     ['RBAC', 'permissions no-report'],
@@ -101,7 +104,7 @@ export const KCNA: Curriculum = {
     ['Core concepts', 'tour first-pod first-deployment first-service build-a-cluster it-comes-back'],
     ['Administration', 'look-inside quotas no-control-plane restore-backup drain-hangs'],
     ['Scheduling', 'scheduling pending spreading scheduler grafana-outage'],
-    ['Containers', 'first-pod own-image cri-cni-csi'],
+    ['Containers', 'first-pod own-image what-is-a-pod cri-cni-csi'],
   ],
   'Container orchestration (28%)': [
     ['Networking', 'first-service packet-rules dns-and-policies load-balancers ingress'],

@@ -1,14 +1,14 @@
 // A Pod's containers at one moment. Their states come from the runtime, so they can be ahead of the Pod's status.
 import { isSidecar } from '../../../api/pods.ts';
-import { quantityMilliValue } from '../../../api/quantity.ts';
 import type { Container, Pod } from '../../../api/types.gen.ts';
 import { lastEndOf, statusesOf } from '../../../observe/diagnosis/pod-report.ts';
 import type { LifecycleEntry } from '../../../observe/model/pod-lifecycles.ts';
+import { runtimeUid } from '../../../observe/model/sandboxes.ts';
 import type { World } from '../../../observe/model/world.ts';
 import { machineOfPod } from '../../../observe/model/node-names.ts';
 import type { Micros } from '../../../sim/env.ts';
+import { limitOf } from '../parts/pods.ts';
 import { seconds } from './captions.ts';
-import { runtimeUid } from './model.ts';
 
 export interface ContainerView {
   readonly spec: Container;
@@ -48,7 +48,6 @@ export function containersOf(world: World, pod: Partial<Pod>, lifecycle: readonl
     ];
     const probes = state === 'running' ? probesOf(spec, attempt) : [];
     const load = state === 'running' ? world.loads.get(`${machineOfPod(world, pod)}/${actual?.id}`) : undefined;
-    const limitOf = (resource: string): number => quantityMilliValue(spec.resources?.limits?.[resource] ?? '0');
     return {
       spec,
       role: containers.includes(spec) ? 'container' : isSidecar(spec) ? 'sidecar' : 'init container',
@@ -59,8 +58,8 @@ export function containersOf(world: World, pod: Partial<Pod>, lifecycle: readonl
         probes.some(({ passes }) => passes === false) ||
         attempt.some((entry) => entry.type === 'pod.step' && (entry.error !== undefined || entry.step === 'back-off')),
       usage: [
-        { resource: 'cpu', used: load?.cpu, limit: limitOf('cpu') },
-        { resource: 'memory', used: load?.memory, limit: limitOf('memory') / 1000 },
+        { resource: 'cpu', used: load?.cpu, limit: limitOf(spec, 'cpu') },
+        { resource: 'memory', used: load?.memory, limit: limitOf(spec, 'memory') },
       ].filter(({ limit }) => limit > 0),
       probes,
       waits: waitsOf(

@@ -3,6 +3,7 @@ import type { Pod } from '../../../api/types.gen.ts';
 import { answerOfPod } from '../../../explain/answers/pod.ts';
 import { reportOf } from '../../../observe/diagnosis/pod-report.ts';
 import { MAX_LIFECYCLE_ENTRIES, type LifecycleEntry } from '../../../observe/model/pod-lifecycles.ts';
+import { runtimeUid } from '../../../observe/model/sandboxes.ts';
 import { hostOf } from '../../../observe/model/world.ts';
 import { machineOfPod } from '../../../observe/model/node-names.ts';
 import { isSystem } from '../../../observe/selectors/system-namespaces.ts';
@@ -21,7 +22,7 @@ export interface NodeStep extends Step {
   readonly current?: LifecycleEntry;
 }
 
-interface PodSubject extends Subject {
+export interface PodSubject extends Subject {
   readonly path: string;
   readonly node: string;
   /** When it was created, or deleted. */
@@ -86,10 +87,6 @@ export function callsOf(entries: readonly LifecycleEntry[]): Extract<LifecycleEn
     .filter(({ step }) => step !== 'back-off' && step !== 'preStop')
     .filter((call, index, all) => call.error ?? (!all[index + 1]?.error || all[index + 1]?.step !== call.step));
 }
-
-/** The kubelet knows a static Pod by another uid than its mirror Pod in the API. */
-export const runtimeUid = ({ metadata }: Partial<Pod>): string =>
-  metadata?.annotations?.['kubernetes.io/config.mirror'] ?? metadata?.uid ?? '';
 
 /** The STATUS and READY columns of `kubectl get pods`. */
 export function statusOf({ metadata, spec, status = {} }: Partial<Pod>): string {

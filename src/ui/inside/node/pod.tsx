@@ -1,11 +1,12 @@
 import type { ReactNode } from 'react';
 import type { Pod } from '../../../api/types.gen.ts';
+import { runtimeUid } from '../../../observe/model/sandboxes.ts';
 import type { World } from '../../../observe/model/world.ts';
 import { PREFIX, readAs } from '../../../observe/store/stored.ts';
 import { amountText } from '../parts/pods.ts';
 import { Bar, Card, Heading, Link } from '../parts/shapes.tsx';
 import { containersOf, volumesOf, type ContainerView } from './containers.ts';
-import { callsOf, runtimeUid, statusOf, type NodeStep } from './model.ts';
+import { callsOf, statusOf, type NodeStep } from './model.ts';
 import css from './node.module.css';
 
 interface Props {

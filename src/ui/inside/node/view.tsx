@@ -1,17 +1,19 @@
 import type { ReactNode } from 'react';
 import { renewedAt } from '../../../observe/diagnosis/reach.ts';
+import { runtimeUid } from '../../../observe/model/sandboxes.ts';
 import type { World } from '../../../observe/model/world.ts';
 import { machineOfPod } from '../../../observe/model/node-names.ts';
 import { nameIn, PREFIX, readAs } from '../../../observe/store/stored.ts';
 import { ComponentIcon } from '../../base/icons.tsx';
 import { useWorld } from '../../session/use-world.ts';
+import { LookInside } from '../look-inside.tsx';
 import { Choices } from '../parts/choices.tsx';
 import { outageOf } from '../parts/outage.ts';
 import { Card, Heading, Link, TargetButton } from '../parts/shapes.tsx';
 import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory, useWorldAt } from '../parts/use-story.ts';
 import { seconds } from './captions.ts';
-import { callsOf, nodeStory, runtimeUid, statusOf, type NodeStep, type NodeStory } from './model.ts';
+import { callsOf, nodeStory, statusOf, type NodeStep, type NodeStory } from './model.ts';
 import css from './node.module.css';
 import { OpenPod } from './pod.tsx';
 
@@ -64,6 +66,9 @@ function Drawing({ story, step }: Props): ReactNode {
         <Card className={css.lines}>
           <Program host={node} program="containerd" />
           <Calls {...{ story, step, world }} />
+          <p data-aside>
+            <LookInside inside={{ view: 'runtime', subject: subject.id }} label="Show the processes" />
+          </p>
         </Card>
       </div>
       <Link to="right" isCurrent={isCall} />

@@ -1,4 +1,5 @@
-import type { Pod } from '../../../api/types.gen.ts';
+import { quantityMilliValue } from '../../../api/quantity.ts';
+import type { Container, Pod } from '../../../api/types.gen.ts';
 import { writesOf, type Observed } from '../../../observe/model/writes.ts';
 import { PREFIX, readAs } from '../../../observe/store/stored.ts';
 
@@ -15,6 +16,10 @@ export function lastVersion(
   const value = writesOf(history, key, id).at(-1)?.before;
   return value === undefined ? undefined : readAs('pods', { key, value });
 }
+
+/** In millicores or bytes. 0: there is none. */
+export const limitOf = ({ resources }: Pick<Container, 'resources'>, resource: 'cpu' | 'memory'): number =>
+  quantityMilliValue(resources?.limits?.[resource] ?? '0') / (resource === 'cpu' ? 1 : 1000);
 
 /** `250m CPU`, `1.5Gi memory`, `2 nvidia.com/gpu` */
 export function amountText(resource: string, amount: number): string {
