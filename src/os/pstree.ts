@@ -8,8 +8,15 @@ import { processTable, type Process } from '../unix/processes/table.ts';
 import type { Command } from '../unix/task.ts';
 
 const LETTERS = {
-  ...{ arguments: 'a', ascii: 'A', 'compact-not': 'c', 'hide-threads': 'T', long: 'l' },
-  ...{ 'numeric-sort': 'n', 'show-parents': 's', 'show-pids': 'p', unicode: 'U' },
+  arguments: 'a',
+  ascii: 'A',
+  'compact-not': 'c',
+  'hide-threads': 'T',
+  long: 'l',
+  'numeric-sort': 'n',
+  'show-parents': 's',
+  'show-pids': 'p',
+  unicode: 'U',
 };
 const ASCII = { only: '---', first: '-+-', middle: '|-', last: '`-', beside: '| ' };
 const UNICODE = { only: '───', first: '─┬─', middle: '├─', last: '└─', beside: '│ ' };

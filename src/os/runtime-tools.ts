@@ -155,8 +155,12 @@ export const runc: Command = async (task) => {
   const table = await processTable(task);
   const tasks = root === RUNC_ROOT ? tasksIn(table) : [];
   const stateOf = ({ owner: { name, pid, startedAt } }: Process) => ({
-    ...{ id: name, pid, status: 'running', bundle: bundleOf(name) },
-    ...{ rootfs: `${bundleOf(name)}/rootfs`, created: formatTime(startedAt) },
+    id: name,
+    pid,
+    status: 'running',
+    bundle: bundleOf(name),
+    rootfs: `${bundleOf(name)}/rootfs`,
+    created: formatTime(startedAt),
   });
   if (verb === 'list') {
     const rows = tasks

@@ -9,8 +9,14 @@ import type { Command, Task } from '../task.ts';
 import { processTable, type Process, type ProcessTable } from './table.ts';
 
 const MACHINE_INODES: Readonly<Record<NamespaceType, number>> = {
-  ...{ time: 4_026_531_834, cgroup: 4_026_531_835, pid: 4_026_531_836, user: 4_026_531_837 },
-  ...{ uts: 4_026_531_838, ipc: 4_026_531_839, net: 4_026_531_840, mnt: 4_026_531_841 },
+  time: 4_026_531_834,
+  cgroup: 4_026_531_835,
+  pid: 4_026_531_836,
+  user: 4_026_531_837,
+  uts: 4_026_531_838,
+  ipc: 4_026_531_839,
+  net: 4_026_531_840,
+  mnt: 4_026_531_841,
 };
 const FIRST_INODE = 4_026_532_000;
 

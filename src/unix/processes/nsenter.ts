@@ -9,7 +9,7 @@ import type { Command, Task } from '../task.ts';
 import { CONTROL_CHANNEL } from '../terminal/messages.ts';
 import { TerminalRelay } from '../terminal/relay.ts';
 import { networkNamespaces } from './namespaces.ts';
-import { NSENTER_PROGRAM, processTable, runsOnMachine, type Process, type ProcessTable } from './table.ts';
+import { mayInspect, NSENTER_PROGRAM, processTable, runsOnMachine, type Process, type ProcessTable } from './table.ts';
 import { EXEC_PATH, taskSocket, type ExecBody, type ExecResult } from './task-server.ts';
 
 const START_TIME = 2 * MILLISECOND;
@@ -60,6 +60,7 @@ export const nsenter: Command = async (task) => {
       table.find(Number(/^\/proc\/(\d+)\/ns\//.exec(path)?.[1])) ??
       networkNamespaces(table).get(path.replace(/^(?:\/var)?\/run\/netns\//, ''));
     if (member === undefined) return fail(task, `cannot open ${path}: ${NO_SUCH_FILE}`);
+    if (!mayInspect(task, member)) return fail(task, `cannot open ${path}: Permission denied`);
     if (task.context.capabilities?.effective.has('SYS_ADMIN') === false)
       return fail(task, `reassociate to namespace 'ns/${type}' failed: Operation not permitted`);
     members[type] = member;

@@ -9,11 +9,12 @@ import { CGROUP_MOUNT, limitsOf, usageOf } from '../control-group.ts';
 import { FileError, FileSystem, NO_SUCH_FILE, type MountPoint } from '../file-system.ts';
 import type { Task } from '../task.ts';
 import { inodeOf, NETNS_FOLDER, networkNamespaces } from './namespaces.ts';
-import { processTable, type Process, type ProcessTable } from './table.ts';
+import { mayInspect, processTable, type Process, type ProcessTable } from './table.ts';
 
 /** The file system below each view, so that views don't pile up in a shell. */
 const bases = new WeakMap<FileSystem, FileSystem>();
 
+const NAMESPACE_LINKS = [...NAMESPACE_TYPES, 'pid_for_children', 'time_for_children'];
 const STATES = { R: 'R (running)', S: 'S (sleeping)', T: 'T (stopped)' };
 const NO_CAPABILITIES = maskOf(new Set());
 const ALL_CAPABILITIES = maskOf(capabilitiesOf(true, {}, 0).bounding);
@@ -84,7 +85,7 @@ class ProcView {
 
   linkTarget(path: string): string | undefined {
     const { process, rest } = this.#split(path);
-    const type = NAMESPACE_TYPES.find((name) => rest === `ns/${name}`);
+    const type = NAMESPACE_TYPES.find((name) => rest.replace(/_for_children$/, '') === `ns/${name}`);
     if (process !== undefined && type !== undefined) return `${type}:[${inodeOf(type, process.namespaces[type])}]`;
     if (process !== undefined && (rest === 'root' || rest === 'cwd'))
       return (rest === 'cwd' && process.task?.cwd) || '/';
@@ -108,15 +109,9 @@ class ProcView {
     return new FileSystem(this.#task.env.disk, '/proc/.empty', lower, [], { readOnlyRoot: true });
   }
 
-  /** Only a container that may trace processes gets at the machine's own files and variables. */
-  #mayLookInto({ namespaces }: Process): boolean {
-    const { capabilities } = this.#task.context;
-    return namespaces.mnt !== INIT_PID || (capabilities?.effective.has('SYS_PTRACE') ?? true);
-  }
-
   #rootOf(process: Process): FileSystem {
     if (process.namespaces.mnt === this.#table.self.namespaces.mnt) return this.#base;
-    if (!this.#mayLookInto(process)) throw new FileError('Permission denied');
+    if (!mayInspect(this.#task, process)) throw new FileError('Permission denied');
     const { disk } = this.#task.env;
     const { user } = this.#base;
     if (process.namespaces.mnt === INIT_PID) return new FileSystem(disk, '', new Map(), [], { user });
@@ -140,9 +135,9 @@ class ProcView {
       ['cgroup', `0::${this.#cgroupOf(process)}\n`],
       ['cmdline', argv.map((word) => `${word}\0`).join('')],
       ['comm', `${comm}\n`],
-      ...(this.#mayLookInto(process) ? [['environ', environ] as const] : []),
+      ...(mayInspect(this.#task, process) ? [['environ', environ] as const] : []),
       ['status', statusOf(process)],
-      ...['cwd', 'root', ...NAMESPACE_TYPES.map((type) => `ns/${type}`)].map((name) => [name, ''] as const),
+      ...['cwd', 'root', ...NAMESPACE_LINKS.map((name) => `ns/${name}`)].map((name) => [name, ''] as const),
     ];
   }
 

@@ -40,7 +40,14 @@ const STATE = column('S', 1, ({ state }) => state);
 
 /** The simulation doesn't measure the CPU time of single processes. */
 const COLUMNS: Readonly<Record<string, Column>> = {
-  ...{ '%cpu': CPU, pcpu: CPU, '%mem': MEMORY, pmem: MEMORY, args: ARGS, command: ARGS, comm: COMM, s: STATE },
+  '%cpu': CPU,
+  pcpu: CPU,
+  '%mem': MEMORY,
+  pmem: MEMORY,
+  args: ARGS,
+  command: ARGS,
+  comm: COMM,
+  s: STATE,
   ...{
     state: STATE,
     start_time: START,

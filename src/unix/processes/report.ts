@@ -74,7 +74,12 @@ function taskReport(task: Task): TaskReport {
   let parent = task.forkedBy;
   while (parent?.isWrapper) parent = parent.forkedBy;
   return {
-    ...{ pid, argv, cwd, tty, threads, startedAt },
+    pid,
+    argv,
+    cwd,
+    tty,
+    threads,
+    startedAt,
     hostPid: hostPidOf(task),
     parentHostPid: parent && hostPidOf(parent),
     wrapper: wrapper && { pid: wrapper.pid, hostPid: hostPidOf(wrapper) },

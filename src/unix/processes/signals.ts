@@ -77,8 +77,20 @@ export const pidof: Command = async (task) => {
 };
 
 const PGREP_LETTERS = {
-  ...{ count: 'c', delimiter: 'd', echo: 'e', euid: 'u', exact: 'x', full: 'f', 'ignore-case': 'i', inverse: 'v' },
-  ...{ 'list-full': 'a', 'list-name': 'l', newest: 'n', oldest: 'o', parent: 'P', uid: 'U' },
+  count: 'c',
+  delimiter: 'd',
+  echo: 'e',
+  euid: 'u',
+  exact: 'x',
+  full: 'f',
+  'ignore-case': 'i',
+  inverse: 'v',
+  'list-full': 'a',
+  'list-name': 'l',
+  newest: 'n',
+  oldest: 'o',
+  parent: 'P',
+  uid: 'U',
 };
 
 /** pgrep prints the processes whose name matches, or whose command line does (`-f`). pkill signals them. */

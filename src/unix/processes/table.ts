@@ -96,6 +96,10 @@ function seenFrom(namespace: number, all: readonly Process[]): Process[] {
     .sort((a, b) => a.pid - b.pid);
 }
 
+/** A container needs SYS_PTRACE to open the files, variables and namespaces of the machine's own processes. */
+export const mayInspect = ({ context }: Task, { namespaces }: Process): boolean =>
+  namespaces.mnt !== INIT_PID || (context.capabilities?.effective.has('SYS_PTRACE') ?? true);
+
 /** The laptop and image builds don't, so they see only their own commands. */
 export const runsOnMachine = ({ pidNamespace, workload }: ContainerContext): boolean =>
   pidNamespace !== undefined || workload !== undefined;
@@ -156,7 +160,14 @@ function processesIn(viewer: Task, owner: HostProcess, report: Report | undefine
     const isRunning = task !== undefined && (task.threads > 0 || hostPid === hostPidOf(viewer));
     const isOrphan = task?.parentHostPid !== undefined && !tasks.some((other) => other.hostPid === task.parentHostPid);
     return {
-      ...{ pid: hostPid, hostPid, name, comm: name.slice(0, 15), argv, owner, task, report },
+      pid: hostPid,
+      hostPid,
+      name,
+      comm: name.slice(0, 15),
+      argv,
+      owner,
+      task,
+      report,
       ppid:
         isOrphan || (program === 'sshd' && !isMain && !task?.parentHostPid)
           ? owner.pid

@@ -12,7 +12,7 @@ import { openRedirects } from './redirect.ts';
 import { runCompound } from './compound.ts';
 import { ExpansionError, type Expander } from './expand.ts';
 import { checkFork, FORK_STEPS } from './forks.ts';
-import { Jobs } from './jobs.ts';
+import { endOf, Jobs } from './jobs.ts';
 import { Pace } from './pace.ts';
 import { parseScript } from './parser.ts';
 import { runSimple } from './simple.ts';
@@ -414,6 +414,7 @@ export class Shell implements Expander, ShellState {
   async #foreground(child: Task, command: Command): Promise<number> {
     const code = await this.task.wait(runTask(child, command));
     if (code === 130 && child.isKilled && this.task.tty) await child.stderr.write('\n');
+    if ((code === 137 || code === 143) && child.isKilled) await this.task.printError(`${endOf(code)}\n`);
     return code;
   }
 

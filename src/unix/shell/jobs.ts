@@ -82,7 +82,8 @@ export class Jobs {
   }
 }
 
-function endOf(code: number): string {
+/** How a shell reports the end of a process. */
+export function endOf(code: number): string {
   const signal = Object.entries(SIGNAL_NUMBERS).find(([, number]) => code === 128 + number)?.[0];
   const text = signal === undefined ? undefined : ENDS[signal];
   return text ?? (code === 0 ? 'Done' : `Exit ${code}`);

@@ -281,6 +281,7 @@ it.each([
     19,
   ],
   ['0.9.0', 'kubeadm upgrades a control plane machine and a worker from 1.35 to 1.36', 'upgrade', 15],
+  ['0.9.0', 'containers, containerd and etcd are killed by their PIDs', 'pids', 22],
 ])('%s: %s', async (version, _title, name, commands) => {
   const recording = parseRecording(filesOf(version).textOf(`${name}.kubarium.json`));
   expect(recording.story?.commands).toHaveLength(commands);

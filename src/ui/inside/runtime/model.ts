@@ -96,11 +96,17 @@ function startSteps(world: World, sandbox: SandboxState | undefined): PastStep[]
   const held = namesOf(isolation, (owner) => owner === undefined);
   const steps: PastStep[] = [
     {
-      ...{ stage: 'shim', at, about: { role: 'shim' }, title: 'containerd starts a shim for the Pod.' },
+      stage: 'shim',
+      at,
+      about: { role: 'shim' },
+      title: 'containerd starts a shim for the Pod.',
       text: 'The shim detaches and becomes the parent of the Pod’s processes, so they can outlive containerd.',
     },
     {
-      ...{ stage: 'runc', at, about: { role: 'pause' }, title: 'The shim has runc start pause.' },
+      stage: 'runc',
+      at,
+      about: { role: 'pause' },
+      title: 'The shim has runc start pause.',
       text: `pause only sleeps. ${held ? `It keeps the Pod’s ${held} alive while containers come and go.` : 'This Pod uses the machine’s namespaces.'}`,
     },
   ];
@@ -109,7 +115,9 @@ function startSteps(world: World, sandbox: SandboxState | undefined): PastStep[]
     if (startedAt === undefined || own === undefined) continue;
     const joined = namesOf(own, (owner) => owner !== undefined && owner !== INIT_PID);
     steps.push({
-      ...{ stage: 'runc', at: startedAt, about: { role: 'container', container } },
+      stage: 'runc',
+      at: startedAt,
+      about: { role: 'container', container },
       title: `runc starts ${own.command}, and exits.`,
       text: `It ${joined ? `joins the process to the Pod’s ${joined}, ` : ''}gives it the image’s files, and puts it in a cgroup.`,
     });
