@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { dropFault, openPaused, run, SMALL } from './cluster-page.ts';
+import { listen } from './screen-reader.ts';
 import { passTime } from './session.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -68,4 +69,37 @@ test('cutaways open, step, take faults, and are saved and shared', async ({ page
   await expect(caption).toContainText('2 of 3 checked nodes');
   await page.getByLabel('subject').selectOption('');
   await expect(caption).toContainText('late is waiting for the scheduler. No scheduler is working');
+});
+
+test('the runtime opens from the map, offers commands, and a process is killed by keyboard and by drag', async ({
+  page,
+}) => {
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  await run(cluster, 'kubectl run web --image=nginx');
+  await passTime(page, 3);
+  await cluster.target('component:worker-1/containerd').dblclick();
+  const process = (name: string) => page.getByRole('button', { name: new RegExp(`^${name} .*PID \\d+`) });
+  await expect(process('nginx')).toHaveAccessibleName(/child of containerd-shim$/);
+  await expect(page.getByRole('button', { name: /^Network namespace of pause and nginx: 10\./ })).toBeVisible();
+  await expectAccessible(page);
+
+  const reader = await listen(page);
+  const pid = await process('nginx').locator('code').innerText();
+  await process('nginx').focus();
+  await page.keyboard.press('Enter');
+  await reader.hear(new RegExp(`ssh worker-1 pstree -ps ${pid}`));
+  await button(page, 'Run in terminal').click();
+  await passTime(page, 1);
+  await expect(page.locator('.xterm:visible')).toContainText(`nginx(${pid})`);
+
+  await process('nginx').focus();
+  await page.keyboard.press('k');
+  await page.keyboard.press('Enter');
+  await passTime(page, 2);
+  await reader.hear(/The kubelet restarted container web/);
+  await expect(process('nginx').locator('code')).not.toHaveText(pid);
+
+  await dropFault(cluster, 'kill', process('pause'));
+  await passTime(page, 3);
+  await reader.hear(/Pod web has a new sandbox, because its pause process was killed/);
 });

@@ -80,14 +80,11 @@ export function followsLoss(world: World, sandbox: SandboxState, process: Sandbo
   const absent = ['containerd', 'kubelet'].find(isDown);
   const first =
     process === 'shim'
-      ? `Only the shim can report on the containers, so containerd kills them${diesAtOnce ? '' : ' when it’s back'}.`
+      ? `containerd kills containers that have no shim${diesAtOnce ? '' : ', once it’s back'}.`
       : diesAtOnce
-        ? 'pause is PID 1 of the shared PID namespace, so Linux kills the containers with it.'
-        : 'pause holds the Pod’s namespaces, so the sandbox counts as lost.';
-  if (absent !== undefined)
-    return `${first} Nothing replaces the sandbox while ${absent} isn’t running on ${sandbox.node}.`;
-  const stops = diesAtOnce ? 'The kubelet' : 'The kubelet stops the containers and';
-  return spec?.restartPolicy === 'Never'
-    ? `${first} ${stops} builds no new sandbox, because restartPolicy is Never.`
-    : `${first} ${stops} restarts ${diesAtOnce ? 'them' : 'them all'} in a new sandbox.`;
+        ? 'pause is their shared PID 1, so the containers die with it.'
+        : 'Without pause, the Pod’s sandbox counts as lost.';
+  if (absent !== undefined) return `${first} There is no new sandbox while ${absent} is down.`;
+  if (spec?.restartPolicy === 'Never') return `${first} With restartPolicy Never, the Pod ends.`;
+  return `${first} The kubelet restarts ${diesAtOnce ? 'them in a new sandbox' : 'the containers in a new one'}.`;
 }

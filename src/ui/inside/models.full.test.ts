@@ -20,6 +20,9 @@ import { callsOf, nodeStory } from './node/model.ts';
 import { instancesOf } from './parts/outage.ts';
 import { answerOfComponent } from '../../explain/answers/component.ts';
 import { leaderObstacle } from '../../observe/diagnosis/obstacle.ts';
+import { commandForCgroup, commandForNamespace, commandForProcess } from './runtime/commands.ts';
+import { runtimeStory } from './runtime/model.ts';
+import { boxesOf, rowsOf } from './runtime/processes.ts';
 import { schedulerStory } from './scheduler/model.ts';
 
 let run: Watched;
@@ -250,6 +253,66 @@ describe('a node', () => {
       { length: 10 * SECOND, label: expect.stringContaining('CrashLoopBackOff') },
     ]);
     await run.type('kubectl delete pod crash');
+  });
+});
+
+describe('the runtime', () => {
+  const story = () => runtimeStory({ ...run.model, epoch: DEFAULT_EPOCH }, undefined);
+  const rows = () => rowsOf(run.model.world, story().pod, story().subject.node);
+  const onNode = (command: string) => type(`ssh ${story().subject.node} ${command}`);
+
+  async function start(more = {}) {
+    const containers = [
+      { name: 'web', image: 'nginx', resources: { limits: { memory: '64Mi' } } },
+      { name: 'helper', image: 'busybox', command: ['sleep', '1d'] },
+    ];
+    await run.type('kubectl delete pods --all');
+    await run.apply({ ...pod('duo', '0'), spec: podSpec({}, { containers, ...more }) });
+    await run.type('kubectl wait pod duo --for=condition=Ready');
+  }
+
+  it.each([{ hostNetwork: true, hostIPC: true }, { hostPID: true }, { shareProcessNamespace: true }, {}])(
+    'draws the namespaces that /proc shows for %o',
+    async (spec) => {
+      await start(spec);
+      for (const kind of ['net', 'uts', 'ipc', 'pid', 'mnt']) {
+        const linksOf = async (pids) =>
+          new Set((await onNode(`readlink ${pids.map((pid) => `/proc/${pid}/ns/${kind}`).join(' ')}`)).match(/\d+/g));
+        const boxes = boxesOf(rows(), kind);
+        const [machines] = await linksOf([1]);
+        for (const { members, isMachines } of boxes)
+          expect([...(await linksOf(members.map(({ pid }) => pid)))].map((inode) => inode === machines)).toEqual([
+            isMachines,
+          ]);
+        expect((await linksOf(boxes.map(({ members }) => members[0].pid))).size, kind).toBe(boxes.length);
+      }
+    },
+  );
+
+  it('offers commands that print what it draws', async () => {
+    const [, , containerd, shim, pause, web] = rows();
+    expect(await onNode(commandForProcess(web))).toContain(`containerd-shim(${shim.pid})---nginx(${web.pid})`);
+    expect(await onNode(commandForProcess(shim))).toContain(`pause,${pause.pid}`);
+    expect(await onNode(commandForProcess(containerd))).toMatch(new RegExp(`${web.name} +${web.pid} +RUNNING`));
+    expect(await onNode(commandForNamespace('net', web.pid))).toContain((await get('pod duo')).status.podIP);
+    expect(await onNode(commandForNamespace('uts', web.pid))).toBe('duo\n');
+    expect(await onNode(commandForNamespace('ipc', web.pid))).toMatch(new RegExp(`ipc +3 +${pause.pid}`));
+    expect(await onNode(commandForNamespace('pid', web.pid))).toBe(`NSpid:\t${web.pid}\t${web.isolation.innerPid}\n`);
+    expect(await onNode(commandForNamespace('mnt', web.pid))).toContain('docker-entrypoint.sh');
+    expect(await onNode(commandForCgroup('memory', web.pid))).toContain(`memory.max:${web.usage.memory.limit}`);
+  });
+
+  it('builds from the kubelet’s calls to the running process, and starts over after pause is killed', async () => {
+    const stages = () =>
+      story()
+        .steps.map(({ stage, call }) => call ?? stage)
+        .join(' ');
+    const build = 'RunPodSandbox shim runc( (PullImage )?CreateContainer StartContainer runc){2} present$';
+    expect(stages()).toMatch(new RegExp(`^${build}`));
+    run.cluster.fault(`kill ${story().subject.node}/${rows()[4].name}`);
+    await wait(5);
+    expect(stages()).toMatch(new RegExp(`^loss ${build}`));
+    await run.type('kubectl delete pod duo');
   });
 });
 

@@ -161,7 +161,7 @@ describe('the catalogue', () => {
 
   it('surprises with an exercise that is left, and with any when none is', () => {
     const all = COURSE.filter(({ kind }) => kind === 'exercise').map(({ name }) => name);
-    expect(all).toHaveLength(24);
+    expect(all).toHaveLength(25);
     expect(surpriseOf(900_002_000).name).toBe('thrown-out');
     expect(surpriseOf(surpriseSeed(all.filter((name) => name !== 'half-upgraded'))).name).toBe('half-upgraded');
     for (const seed of [39, 2019]) expect(surpriseOf(seed)).toEqual({ name: 'now-and-then', seed: 2 });

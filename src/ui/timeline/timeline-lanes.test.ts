@@ -12,3 +12,8 @@ it.each([
 ])('labels the fault %s of "%s" without the ID of a container', (verb, command, target, label) => {
   expect(shortText(verb, command, [target])).toBe(label);
 });
+
+it('labels a fault that names a process only by its ID with the fault’s description', () => {
+  const shim = `${CONTAINER}.shim`;
+  expect(shortText('kill', `kill ${shim}`, [shim], 'shim on cp-1 is killed')).toBe('shim on cp-1 is killed');
+});

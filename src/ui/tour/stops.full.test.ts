@@ -7,9 +7,14 @@ import { SECOND } from '../../sim/env.ts';
 import { inputs } from '../session/inputs.ts';
 import { MANIFEST } from './manifest.ts';
 import type { Slide } from './stop.ts';
-import { STOPS } from './stops.ts';
+import { STOP_IDS, STOPS } from './stops.ts';
 
-it('reaches every slide, builds all six cutaways from their first step, and kubectl agrees with the claims', async () => {
+it('keeps the stop numbers that bookmarks store', () => {
+  expect(new Set(STOP_IDS).size).toBe(STOPS.length);
+  expect(STOPS[STOP_IDS.indexOf(8)].title).toBe('The Service brings visitors to the Pods.');
+});
+
+it('reaches every slide, builds all seven cutaways, and kubectl agrees with the claims', async () => {
   const run = await Watched.boot({ cloud: true });
   const { cluster, model } = run;
   const facts = { ...model, epoch: DEFAULT_EPOCH };
@@ -58,13 +63,14 @@ it('reaches every slide, builds all six cutaways from their first step, and kube
           if (text.startsWith(start)) await Promise.resolve(check(slide)).then(() => checked++);
       }
     }
-  // The network's picture begins at the load balancer, after the visitor's own connection.
+  // The network's picture begins at the load balancer, after the visitor's own connection, and the runtime's at pause, after the call that the node's showed.
   expect(Object.fromEntries(firstSteps)).toEqual({
     apiserver: 0,
     etcd: 0,
     controllers: 0,
     scheduler: 0,
     node: 0,
+    runtime: 2,
     network: 1,
   });
   expect(answers).toEqual({

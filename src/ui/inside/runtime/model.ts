@@ -48,7 +48,8 @@ export function runtimeStory(records: Records, id: string | undefined): RuntimeS
       (call, _, kept) =>
         call === kept.findLast(({ step, container }) => step === call.step && container === call.container),
     );
-  const past = [...lossSteps(sandbox), ...calls.map((call) => callStep(call, calls)), ...startSteps(world, sandbox)]
+  // The kubelet makes its next call at the instant that a process starts, so the start goes first.
+  const past = [...lossSteps(sandbox), ...startSteps(world, sandbox), ...calls.map((call) => callStep(call, calls))]
     .filter(({ at }) => at >= oldest(journal))
     .sort((a, b) => a.at - b.at);
   return { subjects, subject, pod, steps: [...past, presentStep(records, pod, subject.node)] };

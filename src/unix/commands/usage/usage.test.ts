@@ -28,7 +28,7 @@ it('simulates only subcommands and options that the real programs have', () => {
 
 it.each([
   'apt-get purge',
-  'crictl inspectp',
+  'crictl statsp',
   'etcdctl user',
   'etcdutl defrag',
   'git status',
