@@ -88,6 +88,9 @@ test('the runtime opens from the map, offers commands, and a process is killed b
   await process('nginx').focus();
   await page.keyboard.press('Enter');
   await reader.hear(new RegExp(`ssh worker-1 pstree -ps ${pid}`));
+  // Present hides the terminal, so the button has to bring it back.
+  await page.keyboard.press('m');
+  await expect(page.locator('.xterm:visible')).toHaveCount(0);
   await button(page, 'Run in terminal').click();
   await passTime(page, 1);
   await expect(page.locator('.xterm:visible')).toContainText(`nginx(${pid})`);
@@ -100,6 +103,7 @@ test('the runtime opens from the map, offers commands, and a process is killed b
   await expect(process('nginx').locator('code')).not.toHaveText(pid);
 
   await dropFault(cluster, 'kill', process('pause'));
+  await expect(page.getByText('pause on worker-1 is killed', { exact: true }).first()).toBeVisible();
   await passTime(page, 3);
   await reader.hear(/Pod web has a new sandbox, because its pause process was killed/);
 });

@@ -29,7 +29,7 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
     await expect(position).not.toHaveText(before);
     await expect(position).toContainText('step');
   };
-  await expect(position).toHaveText('1 of 13step 1');
+  await expect(position).toHaveText('1 of 14step 1');
   const narrated: string[] = [];
   const seen: string[] = [];
   while (await tour.getByRole('button', { name: /^(Next|Skip)$/ }).isEnabled()) {
@@ -56,7 +56,7 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
   const isCut = (label: Element) =>
     label.scrollWidth > label.clientWidth || label.scrollHeight > label.clientHeight + 2;
   for (const label of await faults.all()) expect(await label.evaluate(isCut)).toBe(false);
-  while ((await position.textContent()) !== '9 of 13step 6') await press('ArrowLeft');
+  while ((await position.textContent()) !== '10 of 14step 6') await press('ArrowLeft');
   await expect(page.getByRole('region', { name: 'Inside the network' })).toContainText('HTTP 200');
   await expect(faults).toHaveCount(0);
   await tour.getByRole('button', { name: 'Close' }).click();
@@ -76,12 +76,12 @@ test('a student makes a prediction by keyboard and screen reader, at 200 % zoom'
       await expect(tour).toHaveAttribute('aria-busy', 'false');
     }
   };
-  await pressUntil('Enter', '2 of 13step 1');
+  await pressUntil('Enter', '2 of 14step 1');
   await expect(page.getByText('readinessProbe')).toHaveCSS('white-space', 'pre');
   await expect(page.getByText('readinessProbe')).toBeInViewport({ ratio: 0.5 });
-  await pressUntil('Enter', '3 of 13step 4');
+  await pressUntil('Enter', '3 of 14step 4');
   await expect(page.getByRole('heading', { name: 'Watchers' })).toBeInViewport();
-  await pressUntil('Enter', '4 of 13step 3');
+  await pressUntil('Enter', '4 of 14step 3');
   await expect(tour.getByRole('img', { name: 'Overview, highlighting etcd' })).toBeInViewport();
 
   const reader = await listen(page);
@@ -93,13 +93,13 @@ test('a student makes a prediction by keyboard and screen reader, at 200 % zoom'
   await reader.hear(/radio, The scheduler/);
   await page.keyboard.press('Enter');
   await expect(tour.getByRole('button', { name: 'Next' })).toBeFocused();
-  await pressUntil('Enter', '5 of 13step 4');
+  await pressUntil('Enter', '5 of 14step 4');
   await reader.hear(/The answer is “The controller manager”, not “The scheduler”/);
 
   // A remote also skips a question whose options have the focus.
-  await pressUntil('PageUp', '5 of 13step 1');
+  await pressUntil('PageUp', '5 of 14step 1');
   await page.getByRole('radio', { name: 'The kubelet' }).press('PageDown');
-  await expect(tour.locator('small')).toHaveText('5 of 13step 2');
+  await expect(tour.locator('small')).toHaveText('5 of 14step 2');
   await page.reload();
-  await expect(tour.locator('small')).toHaveText('5 of 13step 1');
+  await expect(tour.locator('small')).toHaveText('5 of 14step 1');
 });

@@ -75,6 +75,7 @@ describe('a killed process', { timeout: 60_000 }, () => {
   test.each(['containerd', 'kubelet'])('%s takes no container with it', async (service) => {
     await start();
     run.cluster.fault(`kill worker-1/${service}`);
+    await run.until(new RegExp(`^${service} on worker-1 was killed`), 1);
     await run.until(new RegExp(`^systemd restarted ${service} on worker-1`));
     await run.cluster.runFor(5 * SECOND);
     expect(pod().status.containerStatuses[0]).toMatchObject({ restartCount: 0, ready: true });

@@ -1,15 +1,21 @@
+import type { History } from '../../observe/model/history.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
 import type { Target } from '../../observe/model/target.ts';
-import type { SandboxState, World } from '../../observe/model/world.ts';
+import type { ProcessState, SandboxState, World } from '../../observe/model/world.ts';
 import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { runningContainers } from '../answers/containers.ts';
 import { answerOfSandboxLoss } from '../answers/sandbox.ts';
 import { originAt } from '../questions/steps.ts';
 import { Rank, type Headline, type HeadlineRule, type Moment } from './headline.ts';
 
 /** A killed process of a Pod or of its node is back within seconds, so the state alone would tell a student nothing. */
-export const killedProcesses: HeadlineRule = (moment) => [...lostSandboxes(moment), ...restarted(moment)];
+export const killedProcesses: HeadlineRule = (moment) => [
+  ...lostSandboxes(moment),
+  ...killedService(moment),
+  ...restartedContainer(moment),
+];
 
 function subjectOf(world: World, { pod, uid, node }: SandboxState): Target {
   const key = PREFIX.pods + pod;
@@ -34,36 +40,46 @@ function lostSandboxes(moment: Moment): Headline[] {
   return headlines;
 }
 
-/** The last fault has killed a container, the runtime or a worker's kubelet, and that runs again. */
-function restarted({ world, history, now, fresh }: Moment): Headline[] {
-  const fault = history.faults.items.findLast(({ at }) => at <= now);
-  const killed = world.processes.get(fault?.outage?.ended?.[0] ?? '');
-  if (fault === undefined || killed === undefined) return [];
-  const { host, program, isolation } = killed;
-  const news = { topic: 'restarted', rank: Rank.progress, bad: false };
-  if (program === 'containerd' || program === 'kubelet') {
-    const { state, startedAt = 0 } = processOf(world, host, program) ?? {};
-    if (state !== 'running' || startedAt < fault.at || now - startedAt > fresh) return [];
-    const more = 'Containers are children of their Pod’s shim, so they don’t end with it.';
+/** The longest RestartSec of the two services. */
+const RESTART_DELAY = 10 * SECOND;
+
+/** The last fault has killed the runtime or a kubelet. */
+function killedService({ world, history, now, fresh }: Moment): Headline[] {
+  const { at = 0, process: killed } = lastKill(world, history, now) ?? {};
+  if (killed?.program !== 'containerd' && killed?.program !== 'kubelet') return [];
+  const { host, program } = killed;
+  const { state, startedAt = 0, since = 0 } = processOf(world, host, program) ?? {};
+  const common = { topic: 'killed-service', subject: { kind: 'component', host, program } } as const;
+  const why = 'Containers are children of their Pod’s shim, so they don’t end with it.';
+  if (state === 'running' && startedAt >= at && now - startedAt <= fresh)
     return [
-      {
-        ...news,
-        says: `systemd restarted ${program} on ${host}.`,
-        more,
-        subject: { kind: 'component', host, program },
-      },
+      { ...common, rank: Rank.progress, bad: false, says: `systemd restarted ${program} on ${host}.`, more: why },
     ];
-  }
-  const sandbox = residentsOf(world, host).sandboxes.find(({ id }) => id !== undefined && id === isolation?.sandbox);
+  if (state !== 'exited' || since !== at || now - at > RESTART_DELAY) return [];
+  const more = `${why} systemd normally restarts it within seconds.`;
+  return [{ ...common, rank: Rank.news, bad: true, says: `${program} on ${host} was killed.`, more, waits: true }];
+}
+
+function lastKill(world: World, history: History, now: Micros): { at: Micros; process: ProcessState } | undefined {
+  const fault = history.faults.items.findLast(({ at }) => at <= now);
+  const process = world.processes.get(fault?.outage?.ended?.[0] ?? '');
+  return fault && process && { at: fault.at, process };
+}
+
+/** The last fault has killed a container, which is running again. */
+function restartedContainer({ world, history, now, fresh }: Moment): Headline[] {
+  const { host = '', isolation } = lastKill(world, history, now)?.process ?? {};
+  if (isolation === undefined) return [];
+  const sandbox = residentsOf(world, host).sandboxes.find(({ id }) => id === isolation.sandbox);
   const exit = history.lifecycles
     .get(sandbox?.uid ?? '')
     ?.findLast((entry) => entry.type === 'container' && entry.at <= now);
-  if (sandbox === undefined || exit?.type !== 'container' || exit.id !== isolation?.container) return [];
+  if (sandbox === undefined || exit?.type !== 'container' || exit.id !== isolation.container) return [];
   const successor = runningContainers(world, sandbox.uid).find(
     ({ id }) => id === sandbox.containers.get(exit.container)?.id,
   );
   if (successor === undefined || now - successor.at > fresh) return [];
   const says = `The kubelet restarted container ${exit.container} of Pod ${nameIn(sandbox.pod)}.`;
   const more = `pause kept the sandbox alive, so the Pod still has the address ${sandbox.ip}.`;
-  return [{ ...news, says, more, subject: subjectOf(world, sandbox) }];
+  return [{ topic: 'restarted', rank: Rank.progress, bad: false, says, more, subject: subjectOf(world, sandbox) }];
 }

@@ -3,6 +3,9 @@ import type { TraceEvent } from '../../sim/trace.ts';
 /** Recordings call the host of outside clients `door`, and its process `door/door`. */
 const OUTSIDE = /(?<![\w/.-])door(?:\/door| on door)?(?![\w/-])/g;
 
+/** Ends a `host/process` or a command whose process has only a container's ID as its name. That is too long to show. */
+export const CONTAINER_ID = /\/[0-9a-f]{64}(\.shim)?$/;
+
 /** Puts the names that the map shows into a name of a host or process, or into a sentence about hosts. */
 export function shownNames(text: string): string {
   return text.replace(OUTSIDE, 'your kubectl');

@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { Children, isValidElement } from 'react';
 import { expect, it } from 'vitest';
-import { keyTermsOf, splitAtTerms, TERMS } from './terms.ts';
+import { termMarker } from './definitions.tsx';
+import { keyTermsOf, splitAtTerms, TERMS, type Term } from './terms.ts';
 
 const read = (path: string): string => readFileSync(`${import.meta.dirname}/${path}`, 'utf8');
 
@@ -13,6 +15,15 @@ it('reads every entry of the manual’s page', () => {
 it('finds the longest term and plurals, but no part of a name and no everyday word', () => {
   const pieces = splitAtTerms('Container runtimes, NetworkPolicies, a service, node-1 and node.kubernetes.io.');
   expect(pieces.flatMap(({ term }) => term?.name ?? [])).toEqual(['container runtime', 'NetworkPolicy']);
+});
+
+it('doesn’t define a Linux namespace as the Kubernetes kind', () => {
+  const marked = (text: string) =>
+    Children.toArray(termMarker()(text)).flatMap((piece) =>
+      isValidElement<{ term: Term }>(piece) ? piece.props.term.name : [],
+    );
+  expect(marked('It is in a network namespace. That namespace has ports.')).toEqual(['network namespace']);
+  expect(marked('That namespace has a quota.')).toEqual(['namespace']);
 });
 
 it('has key terms for every lesson, starting with those in bold', () => {

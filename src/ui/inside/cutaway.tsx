@@ -98,9 +98,7 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
         <Boundary key={name} part="This view" area="map">
           <Unveiled>
             {isAbsent ? (
-              <p className={css.absent}>
-                There is nothing to see yet, because {NEEDS[name]} isn’t set up on any machine.
-              </p>
+              <p>There is nothing to see yet, because {NEEDS[name]} isn’t set up on any machine.</p>
             ) : (
               <View />
             )}

@@ -4,7 +4,7 @@ import type { RunStores } from './run-state.ts';
 import type { TraceStore } from '../stores/trace-store.ts';
 import { inputs } from './inputs.ts';
 import { messageOf, REPLAYING } from './messages.ts';
-import { shownNames } from '../../observe/model/shown-names.ts';
+import { CONTAINER_ID, shownNames } from '../../observe/model/shown-names.ts';
 
 /** The state of the cluster after a fault, or the reason why nothing happened. */
 export interface FaultResult {
@@ -34,7 +34,7 @@ export async function injectFault({ state, trace }: RunStores, command: string):
 
 export function tellFault({ view }: RunStores, command: string, { text, bad }: FaultResult): void {
   const shown =
-    bad || command.startsWith('heal') || shownNames(command) !== command
+    bad || command.startsWith('heal') || CONTAINER_ID.test(command) || shownNames(command) !== command
       ? shownNames(text)
       : `${text} (fault ${command})`;
   view.getState().set({ said: text, toast: { text: shown, bad } });

@@ -2,7 +2,7 @@ import type { Micros } from '../../sim/env.ts';
 import { addVisits, WRITE_BUCKET, type History, type VisitCount } from '../../observe/model/history.ts';
 import type { PhaseLane } from '../stores/phase-lane.ts';
 import type { PodShape } from '../../observe/model/pods.ts';
-import { shownNames } from '../../observe/model/shown-names.ts';
+import { CONTAINER_ID, shownNames } from '../../observe/model/shown-names.ts';
 
 export interface Scale {
   /** The virtual time at the right edge. */
@@ -64,8 +64,6 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
     visits: visitBars(history, end),
   };
 }
-
-const CONTAINER_ID = /\/[0-9a-f]{64}(\.shim)?$/;
 
 /** `text`: the fault's own description. */
 export function shortText(verb: string, command: string, targets: readonly string[], text = ''): string {

@@ -11,7 +11,7 @@ import { STOP_IDS, STOPS } from './stops.ts';
 
 it('keeps the stop numbers that bookmarks store', () => {
   expect(new Set(STOP_IDS).size).toBe(STOPS.length);
-  expect(STOPS[STOP_IDS.indexOf(8)].title).toBe('The Service brings visitors to the Pods.');
+  expect(STOPS[STOP_IDS.indexOf(8)]?.title).toBe('The Service brings visitors to the Pods.');
 });
 
 it('reaches every slide, builds all seven cutaways, and kubectl agrees with the claims', async () => {

@@ -5,6 +5,7 @@ import { PREFIX } from '../../../observe/store/stored.ts';
 import { runInTerminal } from '../../session/terminal-lines.ts';
 import { useRun } from '../../session/use-run.ts';
 import { useGuide } from '../../stores/guide.ts';
+import { openPanel } from '../../widgets/panes/frame-store.ts';
 import { StoryFrame } from '../parts/story-frame.tsx';
 import { useStory, useWorldAt } from '../parts/use-story.ts';
 import { Cgroups } from './cgroups.tsx';
@@ -77,18 +78,28 @@ function OfferedCommand({
 }): ReactNode {
   const run = useRun();
   // A lesson says itself what to do next.
-  const invitation = useGuide(({ isOpen }) => (isOpen || !isPresent ? '' : ', or drop Kill process on pause'));
+  const isGuided = useGuide(({ isOpen }) => isOpen);
   return (
     <p className={css.command} data-aside data-empty={command === undefined}>
       <span role="status">
         {command ? (
           <code translate="no">{command}</code>
         ) : (
-          <small>{`Select a part to get its command${invitation}.`}</small>
+          <small>
+            Select a part to get its command
+            {isPresent && !isGuided && <span data-needs-tools>, or drop Kill process on pause</span>}.
+          </small>
         )}
       </span>
       {command && (
-        <button type="button" data-needs-terminal onClick={() => runInTerminal(run, [command])}>
+        <button
+          type="button"
+          data-needs-tools
+          onClick={() => {
+            openPanel('dock', true);
+            runInTerminal(run, [command]);
+          }}
+        >
           Run in terminal
         </button>
       )}
