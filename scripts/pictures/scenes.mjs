@@ -240,6 +240,18 @@ async function inside(studio) {
   await studio.type('kubectl create deployment web --image=nginx --replicas=3');
   await studio.pass(30);
   await studio.picture('inside-scheduler');
+  const containers = [
+    { name: 'web', image: 'nginx:1.27', resources: { limits: { cpu: '500m', memory: '128Mi' } } },
+    { name: 'helper', image: 'busybox:1.36', command: ['sleep', '1d'], resources: { limits: { memory: '32Mi' } } },
+  ];
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'duo' }, spec: { containers } };
+  await studio.type(`clear; echo '${JSON.stringify(pod)}' | kubectl apply -f -; clear`);
+  await studio.pass(30);
+  await studio.press('Runtime', 'tab');
+  await studio.page.getByRole('button', { name: /^containerd-shim PID/ }).click();
+  await studio.press('Run in terminal');
+  await studio.pass(1);
+  await studio.picture('inside-runtime');
 }
 
 async function helm(studio) {
