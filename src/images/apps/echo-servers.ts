@@ -1,4 +1,4 @@
-import { formatHttpDate } from '../../lib/time.ts';
+import { formatHttpDate, formatTime } from '../../lib/time.ts';
 import { logTime } from '../common/web-server.ts';
 import type { Command, CommandTable } from '../../unix/task.ts';
 import type { ImageFamily } from '../../oci/image.ts';
@@ -28,10 +28,7 @@ const runHttpEcho: Command = async (task) => {
   const address = flag(task, 'listen', ':5678');
   const port = Number(address.split(':').at(-1));
   const status = Number(flag(task, 'status-code', '200')) || 200;
-  const stamp = (): string => {
-    const [date = '', time = ''] = logTime(task.env.now()).replace(':', ' ').split(' ');
-    return `${date.split('/').reverse().join('/')} ${time}`;
-  };
+  const stamp = (): string => formatTime(task.env.now()).slice(0, -1).replace('T', ' ').replaceAll('-', '/');
   await task.printError(`${stamp()} [INFO] server is listening on ${address}\n`);
   return serveUntilStopped(
     task,
