@@ -4,7 +4,7 @@ import css from '../widgets/keeping.module.css';
 import { chooseOffline, useOfflineCopy, type OfflineCopy } from './offline.ts';
 
 /** A browser test compares it with the build. */
-const SIZE = '21\u00a0MB';
+const SIZE = '22\u00a0MB';
 
 /** The question on a small device, and with Save-Data. */
 export function OfflineCard(): ReactNode {
