@@ -64,8 +64,11 @@ export function terminateWorker(page: Page, worker: string): Promise<void> {
 export const autosavesOf = (page: Page): Promise<string[]> =>
   page.evaluate(
     () =>
-      new Promise((resolve) => {
+      new Promise((resolve, reject) => {
         const opening = indexedDB.open('kubarium');
+        // Before the page's first save, this would create an empty database that the page can't use.
+        opening.onupgradeneeded = () => opening.transaction?.abort();
+        opening.onerror = () => (opening.error?.name === 'AbortError' ? resolve([]) : reject(opening.error));
         opening.onsuccess = () => {
           const reading = opening.result.transaction('runs').objectStore('runs').getAll();
           reading.onsuccess = () => resolve(reading.result.map((one) => JSON.stringify(one)));
