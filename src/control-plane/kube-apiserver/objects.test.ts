@@ -110,6 +110,36 @@ describe('a pod', () => {
     expect(evicted.body.status.conditions.at(-1).type).toBe('DisruptionTarget');
   });
 
+  // Random seed 24533688 found this race. An eviction writes twice: the DisruptionTarget condition, then the deletion.
+  it.each([
+    ['Pending', 1, 'needs 1 healthy pods'],
+    ['Pending', 2, 'needs 1 healthy pods'],
+    ['Running', 1, 'is still being processed'],
+    ['Running', 2, 'is still being processed'],
+  ])('is protected by its budget if it is %s and turns Ready before eviction write %i', async (phase, write, cause) => {
+    const { call, server } = await withAccount();
+    const patchStatus = (path: string, status: object) =>
+      call('PATCH', `${path}/status`, { status }, { 'content-type': 'application/merge-patch+json' });
+    const budgets = '/apis/policy/v1/namespaces/default/poddisruptionbudgets';
+    await call('POST', budgets, { metadata: { name: 'b' }, spec: { minAvailable: 1, selector: {} } });
+    await patchStatus(`${budgets}/b`, { observedGeneration: 1, currentHealthy: 1, desiredHealthy: 1 });
+    await call('POST', pods, pod('p', { nodeName: 'n1' }));
+    await patchStatus(`${pods}/p`, { phase });
+
+    const update = server.store.update.bind(server.store);
+    let writes = 0;
+    server.store.update = async (...args) => {
+      if (++writes === write)
+        await patchStatus(`${pods}/p`, { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] });
+      return update(...args);
+    };
+    const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name: 'p' } };
+    const { status, body } = await call('POST', `${pods}/p/eviction`, eviction);
+    expect(status).toBe(429);
+    expect(body.details.causes[0].message).toContain(cause);
+    expect((await call('GET', `${pods}/p`)).body.metadata.deletionTimestamp).toBeUndefined();
+  });
+
   it('prints as in kubectl', async () => {
     const { call } = await withAccount();
     await call('POST', pods, pod('p', { nodeName: 'n1' }));

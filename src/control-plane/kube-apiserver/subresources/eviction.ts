@@ -4,7 +4,7 @@ import type { DeleteRequest } from '../request-options.ts';
 import { withCondition } from '../../../api/conditions.ts';
 import { isPodTerminal } from '../../../api/pods.ts';
 import { keyOf } from '../../../api/scheme.ts';
-import { badRequest, notFound } from '../../../api/status.ts';
+import { badRequest, conflict, isConflict, notFound } from '../../../api/status.ts';
 import { isObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { admitAction } from '../admission/admission.ts';
@@ -14,10 +14,12 @@ import { deleteOptions, writeOptions } from '../request-options.ts';
 import { asPod } from '../resources/pod.ts';
 import { respondStatus } from '../respond.ts';
 import type { Handler } from '../server.ts';
-import { spendDisruption } from './disruption-budget.ts';
+import { spendDisruption, stillProcessing } from './disruption-budget.ts';
 import { EMPTY_SUCCESS } from './success.ts';
 
 const EVICTION = { group: 'policy', version: 'v1', kind: 'Eviction', type: 'Eviction' };
+/** The steps of upstream's EvictionsRetry. */
+const MAX_ATTEMPTS = 20;
 
 export const handleEviction: Handler = async (server, ctx, resource) => {
   const { namespace, name } = ctx.info;
@@ -27,20 +29,35 @@ export const handleEviction: Handler = async (server, ctx, resource) => {
   const eviction = asEviction(await admitAction(server, ctx, action, body));
   if (eviction.metadata.name !== name) throw badRequest('name in URL does not match name in Eviction object');
   const key = keyOf(resource.kind, namespace, name);
-  const current = await server.store.get(key, resource.cache.get(key));
-  if (current === undefined) throw notFound(resource.kind, name);
-  const options = optionsOf(eviction, dryRun);
-  const pod = asPod(current);
-  await spendDisruption(server, pod, options.dryRun);
-  // Models PodDisruptionConditions: the server records the reason before it deletes the pod.
-  if (!options.dryRun && !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined) {
-    await server.store.update(key, current, (latest) => {
-      if (latest === undefined) throw notFound(resource.kind, name);
-      return disrupted(asPod(latest), formatTime(server.env.now()));
-    });
+  for (let attempt = 1; ; attempt++) {
+    const current = await server.store.get(key, resource.cache.get(key));
+    if (current === undefined) throw notFound(resource.kind, name);
+    const options = optionsOf(eviction, dryRun);
+    const pod = asPod(current);
+    const exemption = await spendDisruption(server, pod, options.dryRun);
+    // An exempt Pod must not change until it is deleted, or it could become Ready without being charged.
+    const isPinned = exemption !== undefined && options.resourceVersion === undefined;
+    try {
+      let marked = current;
+      // Models PodDisruptionConditions: the server records the reason before it deletes the pod.
+      if (!options.dryRun && !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined) {
+        const updated = await server.store.update(key, current, (latest) => {
+          if (latest === undefined) throw notFound(resource.kind, name);
+          if (isPinned && latest.metadata.resourceVersion !== current.metadata.resourceVersion)
+            throw conflict(resource.kind, name);
+          return disrupted(asPod(latest), formatTime(server.env.now()));
+        });
+        marked = updated.object;
+      }
+      const precondition = isPinned ? { resourceVersion: marked.metadata.resourceVersion ?? '' } : {};
+      await deleteObject(server, ctx, resource, namespace, name, { ...options, ...precondition });
+      return respondStatus(ctx, 201, EMPTY_SUCCESS);
+    } catch (error) {
+      if (!isPinned || !isConflict(error)) throw error;
+      if (exemption.reason === 'unhealthy') throw stillProcessing(exemption.budget);
+      if (attempt === MAX_ATTEMPTS) throw error;
+    }
   }
-  await deleteObject(server, ctx, resource, namespace, name, options);
-  respondStatus(ctx, 201, EMPTY_SUCCESS);
 };
 
 function asEviction(object: KubeObject): Eviction {
