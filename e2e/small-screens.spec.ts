@@ -110,10 +110,15 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
   // The end of a step closes the inspector.
   await lesson.waitFor('reveal');
   const scheduler = target(page, 'component:cp-1/kube-scheduler');
+  // At the map's lower edge, it is in the way of the status line, which grows after the fault.
+  await pauseRun(page);
+  await scheduler.dispatchEvent('wheel');
+  await scheduler.evaluate((element) => element.scrollIntoView({ block: 'end' }));
   await scheduler.tap();
   await button(page, 'Power off cp-1').tap();
   await expect(target(page, 'machine:cp-1')).toHaveAttribute('data-state', 'off');
   await passTime(page, 1);
+  await expect(lesson.story).toContainText('etcd is down');
   await expectInView(scheduler);
   expect(lesson.problems).toEqual([]);
 });

@@ -11,40 +11,61 @@ export function useSelectionInView(stage: RefObject<HTMLElement | null>, isPrevi
   const previous = useRef(selected);
   useEffect(() => {
     const picture = stage.current;
-    // A fault or a pick for a prediction ends the selection, and the map must then stay where it is.
-    const hadSelection = previous.current !== undefined;
+    const subject = selected ?? previous.current;
     previous.current = selected;
-    if (picture === null || (selected === undefined && (hadSelection || !isPreview))) return undefined;
+    if (picture === null || (subject === undefined && !isPreview)) return undefined;
+    const findTarget = (): Element | null | undefined =>
+      subject && picture.querySelector(`[data-target="${CSS.escape(targetId(subject))}"]`);
+
+    // A fault or a pick for a prediction ends the selection. The map then moves only if a growing status line would hide its target.
+    if (subject !== selected) {
+      if (!isInside(findTarget(), picture)) return undefined;
+      const following = followResizes(picture, () => scrollTo(findTarget(), picture, 'nearest'));
+      return () => following.abort();
+    }
+
     const scroller = (): Element | null => picture.querySelector('main > *');
     const top = scroller()?.scrollTop ?? 0;
     const reveal = (alignsMachine: boolean): void => {
       // When a sheet shrinks or closes, what it pushed out of view comes back.
       scroller()?.scrollTo({ top });
-      const target = selected && picture.querySelector(`[data-target="${CSS.escape(targetId(selected))}"]`);
+      const target = findTarget();
       if (alignsMachine)
         scrollTo(target?.closest('[data-target^="machine:"]') ?? defaultSubject(picture), picture, 'start');
       scrollTo(target, picture, 'nearest');
     };
-    let frame = 0;
-    const observer = new ResizeObserver(() => {
-      cancelAnimationFrame(frame);
-      // The map needs a frame to lay itself out for the new size.
-      frame = requestAnimationFrame(() => (frame = requestAnimationFrame(() => reveal(isPreview))));
-    });
-    const listening = new AbortController();
-    const stop = (): void => {
-      cancelAnimationFrame(frame);
-      observer.disconnect();
-      listening.abort();
-    };
-    observer.observe(picture);
-    for (const type of ['wheel', 'pointerdown', 'keydown'])
-      picture.addEventListener(type, stop, { capture: true, passive: true, signal: listening.signal });
+    const following = followResizes(picture, () => reveal(isPreview));
     return () => {
-      if (!listening.signal.aborted) reveal(false);
-      stop();
+      if (!following.signal.aborted) reveal(false);
+      following.abort();
     };
   }, [stage, selected, isPreview]);
+}
+
+/** Calls the listener at the start and after each resize, until the user scrolls, points or types in the picture. */
+function followResizes(picture: Element, listener: () => void): AbortController {
+  let frame = 0;
+  const observer = new ResizeObserver(() => {
+    cancelAnimationFrame(frame);
+    // The map needs a frame to lay itself out for the new size.
+    frame = requestAnimationFrame(() => (frame = requestAnimationFrame(listener)));
+  });
+  observer.observe(picture);
+  const following = new AbortController();
+  following.signal.addEventListener('abort', () => {
+    cancelAnimationFrame(frame);
+    observer.disconnect();
+  });
+  for (const type of ['wheel', 'pointerdown', 'keydown'])
+    picture.addEventListener(type, () => following.abort(), { capture: true, passive: true, signal: following.signal });
+  return following;
+}
+
+/** Only the top edge counts, because a machine can be taller than the picture. */
+function isInside(target: Element | null | undefined, picture: Element): boolean {
+  if (!target) return false;
+  const [outer, inner] = [picture.getBoundingClientRect(), target.getBoundingClientRect()];
+  return inner.top >= outer.top && inner.top < outer.bottom;
 }
 
 /** The visitors if there are any, and otherwise the workers. */
