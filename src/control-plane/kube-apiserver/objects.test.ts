@@ -110,6 +110,25 @@ describe('a pod', () => {
     expect(evicted.body.status.conditions.at(-1).type).toBe('DisruptionTarget');
   });
 
+  it.each([
+    ['uid', 'the UID in the precondition (1) does not match'],
+    ['resourceVersion', 'the ResourceVersion in the precondition (1) does not match'],
+  ])('is evicted only if it matches the %s in the preconditions', async (field, message) => {
+    const { call } = await withAccount();
+    const created = await call('POST', pods, pod('p', { nodeName: 'n1' }));
+    const evict = (value: string) =>
+      call('POST', `${pods}/p/eviction`, {
+        apiVersion: 'policy/v1',
+        kind: 'Eviction',
+        metadata: { name: 'p' },
+        deleteOptions: { preconditions: { [field]: value } },
+      });
+    expect((await evict('1')).body).toMatchObject({ code: 409, message: expect.stringContaining(message) });
+    expect((await call('GET', `${pods}/p`)).body).toEqual(created.body);
+    expect((await evict(created.body.metadata[field])).status).toBe(201);
+    expect((await call('GET', `${pods}/p`)).body.metadata.deletionTimestamp).toBeDefined();
+  });
+
   // Random seed 24533688 found this race. An eviction writes twice: the DisruptionTarget condition, then the deletion.
   it.each([
     ['Pending', 1, 'needs 1 healthy pods'],

@@ -118,7 +118,7 @@ async function remove(
 }
 
 /** Applies a delete request to an object. */
-class Deletion {
+export class Deletion {
   readonly #server: Server;
   readonly #resource: ServedResource;
   readonly #name: string;

@@ -4,12 +4,12 @@ import type { DeleteRequest } from '../request-options.ts';
 import { withCondition } from '../../../api/conditions.ts';
 import { isPodTerminal } from '../../../api/pods.ts';
 import { keyOf } from '../../../api/scheme.ts';
-import { badRequest, conflict, isConflict, notFound } from '../../../api/status.ts';
+import { badRequest, isConflict, notFound } from '../../../api/status.ts';
 import { isObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { admitAction } from '../admission/admission.ts';
 import { decodeRequestBody } from '../decode.ts';
-import { deleteObject } from '../handlers/delete.ts';
+import { deleteObject, Deletion } from '../handlers/delete.ts';
 import { deleteOptions, writeOptions } from '../request-options.ts';
 import { asPod } from '../resources/pod.ts';
 import { respondStatus } from '../respond.ts';
@@ -38,19 +38,18 @@ export const handleEviction: Handler = async (server, ctx, resource) => {
     // An exempt Pod must not change until it is deleted, or it could become Ready without being charged.
     const isPinned = exemption !== undefined && options.resourceVersion === undefined;
     try {
-      let marked = current;
+      let resourceVersion = isPinned ? current.metadata.resourceVersion : options.resourceVersion;
       // Models PodDisruptionConditions: the server records the reason before it deletes the pod.
       if (!options.dryRun && !isPodTerminal(pod) && pod.metadata.deletionTimestamp === undefined) {
         const updated = await server.store.update(key, current, (latest) => {
           if (latest === undefined) throw notFound(resource.kind, name);
-          if (isPinned && latest.metadata.resourceVersion !== current.metadata.resourceVersion)
-            throw conflict(resource.kind, name);
+          new Deletion(server, resource, name, { ...options, resourceVersion }).checkPreconditions(latest);
           return disrupted(asPod(latest), formatTime(server.env.now()));
         });
-        marked = updated.object;
+        // That write must not make the deletion fail its precondition.
+        if (resourceVersion !== undefined) resourceVersion = updated.object.metadata.resourceVersion;
       }
-      const precondition = isPinned ? { resourceVersion: marked.metadata.resourceVersion ?? '' } : {};
-      await deleteObject(server, ctx, resource, namespace, name, { ...options, ...precondition });
+      await deleteObject(server, ctx, resource, namespace, name, { ...options, resourceVersion });
       return respondStatus(ctx, 201, EMPTY_SUCCESS);
     } catch (error) {
       if (!isPinned || !isConflict(error)) throw error;
