@@ -1,4 +1,5 @@
 import { isConditionTrue } from '../../api/conditions.ts';
+import { isMirrorPod } from '../../api/pods.ts';
 import type {
   ConfigMap,
   DaemonSet,
@@ -14,6 +15,7 @@ import type {
 } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { GodView } from '../../observe/god-view.ts';
+import { runtimeUid } from '../../observe/model/sandboxes.ts';
 import { controlPlaneMachines, etcdMachines, namesOf, workerMachines, type Topology } from '../../cluster/topology.ts';
 import type { RunWatch } from './run-watch.ts';
 
@@ -29,6 +31,7 @@ export function unsettled(view: GodView, watch: RunWatch, topology: Topology, no
     loadBalancers(view, topology) ||
     endpoints(view, watch) ||
     orphans(view) ||
+    outdatedMirrors(view) ||
     uncollected(view) ||
     leases(watch, now)
   );
@@ -172,6 +175,15 @@ function orphans(view: GodView): string {
   return left.length === 0
     ? ''
     : `containers of pods that are gone: ${left.map(({ pod, node }) => `${pod} on ${node}`).join(' ')}`;
+}
+
+/** If a static Pod changes while the API is unreachable, the kubelet replaces its mirror Pod at a later sync (seed 64860876). */
+function outdatedMirrors(view: GodView): string {
+  const running = [...view.containers.values()].filter(({ state }) => state === 'running');
+  const isOutdated = (mirror: Pod): boolean =>
+    running.some(({ pod, uid }) => pod === `kube-system/${mirror.metadata.name}` && uid !== runtimeUid(mirror));
+  const left = view.list<Pod>('/registry/pods/kube-system/').filter(isMirrorPod).filter(isOutdated);
+  return left.length === 0 ? '' : `outdated mirror Pods: ${left.map(({ metadata }) => metadata.name).join(' ')}`;
 }
 
 /** Objects that the garbage collector should have deleted: all owners are gone, or an owner still waits. */
