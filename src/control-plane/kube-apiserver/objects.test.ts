@@ -253,6 +253,18 @@ describe('deletion', () => {
     expect(body.metadata.deletionTimestamp).toBeDefined();
   });
 
+  // In random seed 64860885, the second of two writes never happened, and the object stayed forever.
+  it.each(['Foreground', 'Orphan'])('takes one write when policy Background overrides %s', async (policy) => {
+    const { call } = await createHarness();
+    const revision = async () => Number((await call('GET', deployments)).body.metadata.resourceVersion);
+    await call('POST', deployments, deployment('d'));
+    await call('DELETE', `${deployments}/d`, { propagationPolicy: policy });
+    const before = await revision();
+    await call('DELETE', `${deployments}/d`, { propagationPolicy: 'Background' });
+    expect((await call('GET', `${deployments}/d`)).status).toBe(404);
+    expect(await revision()).toBe(before + 1);
+  });
+
   it('moves a namespace to Terminating and ends after its finalizer is removed', async () => {
     const { call } = await createHarness();
     await call('POST', '/api/v1/namespaces', { metadata: { name: 'n' } });

@@ -85,16 +85,19 @@ export async function deleteObject(
     const marked = deletion.mark(current);
     return { object: marked ?? current, deleted: marked === undefined };
   }
-  let marked: Stored | undefined;
+  const alwaysMarks = resource.rules.gracePeriod !== undefined || kind === NAMESPACE;
+  let isKept = false;
   const updated = await server.store.update(key, suggestion, async (current) => {
     if (current === undefined) throw notFound(kind, name);
     await checkAdmission(server, attributes, undefined, current);
     check?.(current);
-    marked = deletion.mark(current);
-    return marked ?? current;
+    const marked = deletion.mark(current) ?? current;
+    isKept = deletion.keeps(marked);
+    // Models errDeleteNow: removing the last finalizer in a write of its own would strand the object if the deletion then failed.
+    return isKept || alwaysMarks ? marked : current;
   });
   const { object } = updated;
-  if (deletion.keeps(object)) return { object, deleted: false };
+  if (isKept) return { object, deleted: false };
   return remove(server, resource, key, object, deletion);
 }
 
