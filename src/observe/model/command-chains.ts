@@ -4,7 +4,7 @@ import { dropOldest } from '../../lib/recent-map.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
 import { isCommand } from './commands.ts';
-import { PREFIX } from '../store/stored.ts';
+import { parseObject, PREFIX } from '../store/stored.ts';
 import { hostOf, type Cause, type Revision, type World } from './world.ts';
 import { lastSegmentOf } from '../selectors/message-labels.ts';
 
@@ -40,6 +40,9 @@ export type Packet = TraceHead & PacketRecord;
 export type Note = TraceHead & { readonly note: TraceNote };
 
 export interface Write extends Revision {
+  /** The object's kind and uid. They are read at the commit, while the parsed value is still cached. */
+  readonly kind: string | undefined;
+  readonly uid: string;
   /** The voting members of etcd that had the write on disk when it was committed. */
   readonly durableOn: readonly string[];
   readonly voters: number;
@@ -156,7 +159,8 @@ export function foldWrite({ byCause }: CommandChains, world: World, revision: Re
   );
   const voters = applier?.configuration?.members.filter(({ vote }) => vote).length ?? members.length;
   const leader = applier?.role === 'leader' ? applier.host : applier?.leader;
-  keep(command.writes, { ...revision, durableOn, voters, leader });
+  const { kind, metadata } = parseObject(revision.value ?? revision.before, revision.key);
+  keep(command.writes, { ...revision, kind, uid: metadata?.uid ?? '', durableOn, voters, leader });
 }
 
 function keep<T>(list: T[], item: T): void {

@@ -2,8 +2,8 @@
 import { isPodActor, podActor } from '../../sim/action.ts';
 import { nameOfProcess } from '../../observe/model/leaders.ts';
 import { MAX_RECORDS, type CommandChain, type Write } from '../../observe/model/command-chains.ts';
-import { parseObject, partsOfKey } from '../../observe/store/stored.ts';
-import { uidOf, type Observed } from '../../observe/model/writes.ts';
+import { partsOfKey } from '../../observe/store/stored.ts';
+import type { Observed } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { isDecision } from '../../explain/why.ts';
@@ -30,17 +30,19 @@ export function controllerSteps(
     const action = command.causes.get(write.cause ?? '')?.action;
     if (action?.by !== 'component' || NO_CONTROLLERS.includes(action.component) || REPEATS.includes(action.kind))
       continue;
-    if (parseObject(write.value ?? write.before, write.key).kind !== action.kind) continue;
+    if (write.kind !== action.kind) continue;
     if (action.kind !== 'EndpointSlice' && !isDecision(write)) continue;
     const key = `${action.component} ${verbOf(write)} ${action.kind}`;
-    groups.set(key, [...(groups.get(key) ?? []), write]);
+    const group = groups.get(key) ?? [];
+    group.push(write);
+    groups.set(key, group);
   }
   return [...groups].flatMap(([key, writes]): FollowStep[] => {
-    const write = writes.find((one) => pods.includes(uidOf(one))) ?? writes[0];
+    const write = writes.find(({ uid }) => pods.includes(uid)) ?? writes[0];
     const cause = command.causes.get(write?.cause ?? '');
     if (write === undefined || cause?.action.by !== 'component') return [];
     const { component, host, kind } = cause.action;
-    const others = new Set(writes.map(uidOf)).size - 1;
+    const others = new Set(writes.map(({ uid }) => uid)).size - 1;
     const more = others === 0 ? '' : ` and ${command.writes.length >= MAX_RECORDS ? 'at least ' : ''}${others} more`;
     const change = verbOf(write).startsWith('changes') ? changeText(write) : undefined;
     const does = `${verbOf(write).split(':')[0] ?? ''} ${objectText(write)}${change === undefined ? more : ` (${change})`}`;
@@ -67,7 +69,7 @@ export function controllerSteps(
         arrows: [...watch, ...writeArrows(command, actor, write)],
         inside: pass && { view: 'controllers', subject: recordSubject(pass) },
         says: `The ${component} on ${host} ${watch.length > 0 ? 'gets a watch event from the API server, and ' : ''}${does}.`,
-        ...(kind === 'Pod' ? { pod: uidOf(write) } : {}),
+        ...(kind === 'Pod' ? { pod: write.uid } : {}),
       },
     ];
   });

@@ -2,7 +2,6 @@
 import type { TraceNote } from '../../sim/trace.ts';
 import { MAX_RECORDS, type CommandChain, type Note } from '../../observe/model/command-chains.ts';
 import { hostOf } from '../../observe/model/world.ts';
-import { uidOf } from '../../observe/model/writes.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { watchArrows, writeArrows } from './hand-offs.ts';
 import type { Actor, FollowStep } from '../../observe/model/follow-step.ts';
@@ -75,7 +74,7 @@ export function startSteps(command: CommandChain, uid: string): FollowStep[] {
     steps.push({ ...runtime, key: 'run', at: running.at, says });
   }
   const report = command.writes.find(
-    (write) => uidOf(write) === uid && /(?<!longer )Ready|ErrImage|Succeeded|Failed/.test(changeText(write) ?? ''),
+    (write) => write.uid === uid && /(?<!longer )Ready|ErrImage|Succeeded|Failed/.test(changeText(write) ?? ''),
   );
   if (report !== undefined && report.at >= first.at) {
     const state = changeText(report) ?? '';
@@ -177,7 +176,7 @@ export function stopSteps(command: CommandChain, uid: string): FollowStep[] {
       pod: uid,
     },
   ];
-  const removal = command.writes.find((write) => write.value === undefined && uidOf(write) === uid);
+  const removal = command.writes.find((write) => write.value === undefined && write.uid === uid);
   const action = command.causes.get(removal?.cause ?? '')?.action;
   if (removal === undefined || action?.by !== 'component' || action.component !== 'kubelet') return steps;
   const gone = `The kubelet on ${node} confirms that ${nameOf(pod)} has stopped, and the Pod is removed from the API.`;

@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Cluster } from '../../cluster/cluster.ts';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { parseObject } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
 import { trailOf } from '../follow/trail.ts';
 import { worldAt } from '../stores/journal.ts';
@@ -124,4 +125,18 @@ test('a command’s trail has one stop for each component, holds still during a 
   expect(trail()).toEqual(['1 kubectl sent the request', '2 kube-apiserver rejected it (409)']);
   await cluster.type('ls');
   expect(trail()).toEqual([]);
+});
+
+test('deriving a trail does not parse every Pod that the command created', async () => {
+  const { cluster, trail } = await boot({ controlPlanes: 1, workers: 0 });
+  await cluster.type('kubectl create deployment web --image=nginx --replicas=20');
+  await cluster.runFor(3 * SECOND);
+  // Push the Pods out of the parser's cache, as a large rollout does.
+  for (const letter of 'ab') parseObject(JSON.stringify(letter.repeat(1_000_000)), '');
+  const parse = vi.spyOn(JSON, 'parse');
+  const stops = trail();
+  const parsedPods = parse.mock.calls.filter(([text]) => text.includes('"kind":"Pod"')).length;
+  parse.mockRestore();
+  expect(stops).toContain('4 kube-controller-manager created 20 Pods');
+  expect(parsedPods).toBeLessThan(3);
 });
