@@ -1,4 +1,5 @@
 // The way of one pod that a command started, and of one that it stopped.
+import type { Micros } from '../../sim/env.ts';
 import type { TraceNote } from '../../sim/trace.ts';
 import { MAX_RECORDS, type CommandChain, type Note } from '../../observe/model/command-chains.ts';
 import { hostOf } from '../../observe/model/world.ts';
@@ -30,6 +31,15 @@ export function startedPod(command: CommandChain): string | undefined {
 /** Unlike `startedPod`, this stays the same while the command's other Pods start. */
 export function firstScheduledPod(command: CommandChain): string | undefined {
   return notesOf(command, 'schedule')[0]?.note.uid ?? startedPod(command);
+}
+
+/** The uids of the Pods that each node had begun to start by that time, with the earliest node first. */
+export function startedPodsByNode(command: CommandChain, until: Micros): Set<string>[] {
+  const byNode = new Map<string, Set<string>>();
+  for (const { note, at } of notesOf(command, 'pod.sandbox'))
+    if (note.state === 'ready' && at <= until)
+      byNode.set(note.node, (byNode.get(note.node) ?? new Set<string>()).add(note.uid));
+  return [...byNode.values()];
 }
 
 export function stoppedPod(command: CommandChain): string | undefined {

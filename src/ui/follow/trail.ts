@@ -4,7 +4,7 @@ import type { CommandChain } from '../../observe/model/command-chains.ts';
 import type { Arrow, FollowStep } from '../../observe/model/follow-step.ts';
 import type { Model } from '../stores/trace-store.ts';
 import { chainOfCommand } from './follow.ts';
-import { firstScheduledPod } from './pod-steps.ts';
+import { firstScheduledPod, startedPodsByNode, startSteps } from './pod-steps.ts';
 
 export interface TrailStop {
   readonly number: number;
@@ -20,6 +20,8 @@ export interface TrailStop {
 const SHOWN_FOR = 8 * SECOND;
 /** Later effects, such as the rest of a rollout, add no stops. */
 const MAX_LENGTH = 5 * SECOND;
+/** Marking more kubelets would crowd the map of a large cluster. */
+const MAX_KUBELETS = 6;
 
 /** A command such as `kubectl edit` can run for minutes before it writes. */
 const startOf = ({ writes, at }: CommandChain): Micros => writes[0]?.at ?? at;
@@ -47,8 +49,22 @@ export function trailOf(model: Pick<Model, 'world' | 'history' | 'journal'>, now
   // A command that never called the API itself, such as ssh, has no beginning to show.
   if (steps[0]?.part !== 'kubectl' || now > (steps.at(-1)?.at ?? 0) + SHOWN_FOR) return [];
   const called = steps.flatMap(({ arrows = [] }) => arrows).find(({ to }) => to.program === 'etcd')?.to;
-  return steps.map(({ part, actors, did = '', bad, arrows = [] }, index) => {
-    const { host = '', program } = (part === 'etcd' ? called : undefined) ?? actors[0] ?? {};
-    return { number: index + 1, host, program, did, isBad: bad === true, arrows };
+  return steps.flatMap((step, index) =>
+    parallelSteps(command, step, until).map(({ part, actors, did = '', bad, arrows = [] }) => {
+      const { host = '', program } = (part === 'etcd' ? called : undefined) ?? actors[0] ?? {};
+      return { number: index + 1, host, program, did, isBad: bad === true, arrows };
+    }),
+  );
+}
+
+/** Kubelets start their Pods independently, so they share one number. Any other step stands alone. */
+function parallelSteps(command: CommandChain, step: FollowStep, until: Micros): FollowStep[] {
+  if (step.key !== 'start') return [step];
+  const nodes = startedPodsByNode(command, until).slice(0, MAX_KUBELETS);
+  const starts = nodes.flatMap(([first = '', ...others]) => {
+    const start = startSteps(command, first).find(({ key }) => key === 'start');
+    if (start === undefined) return [];
+    return others.length > 0 ? { ...start, did: 'starts Pods' } : start;
   });
+  return starts.length > 0 ? starts : [step];
 }

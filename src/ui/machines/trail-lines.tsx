@@ -56,7 +56,11 @@ export function TrailLines({ layout, view, onChange }: Props): ReactNode {
         const point = badgeOf(layout, stop);
         return (
           point && (
-            <g key={stop.number} transform={`translate(${point.x} ${point.y})`} data-bad={stop.isBad || undefined}>
+            <g
+              key={`${stop.number} ${stop.host}`}
+              transform={`translate(${point.x} ${point.y})`}
+              data-bad={stop.isBad || undefined}
+            >
               <circle r={layout.table.radius < 12 ? 7 : 9} />
               <text>{stop.number}</text>
             </g>

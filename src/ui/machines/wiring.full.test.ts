@@ -93,7 +93,7 @@ test('bare machines have no wires, and a worker that joins without the load bala
 });
 
 test('a command’s trail has one stop for each component, holds still during a rollout, and then goes away', async () => {
-  const { cluster, trail } = await boot({ controlPlanes: 1, workers: 2 });
+  const { cluster, model, trail } = await boot({ controlPlanes: 1, workers: 2 });
   await cluster.type('kubectl create deployment web --image=nginx --replicas=12');
   await cluster.runFor(3 * SECOND);
   expect(trail()).toEqual([
@@ -102,8 +102,11 @@ test('a command’s trail has one stop for each component, holds still during a 
     '3 etcd stored the change',
     '4 kube-controller-manager created 12 Pods',
     '5 kube-scheduler placed 12 Pods',
-    '6 kubelet starts a Pod',
+    '6 kubelet starts Pods',
+    '6 kubelet starts Pods',
   ]);
+  const kubelets = trailOf(model, model.world.now).slice(5);
+  expect(kubelets.map(({ host }) => host).sort()).toEqual(['worker-1', 'worker-2']);
   await cluster.runFor(12 * SECOND);
   expect(trail()).toEqual([]);
 
@@ -112,7 +115,7 @@ test('a command’s trail has one stop for each component, holds still during a 
   const seen = new Set<string>();
   for (let second = 0; second < 6; second++) {
     await cluster.runFor(SECOND);
-    expect(trail()).toHaveLength(6);
+    expect(trail()).toHaveLength(7);
     seen.add(
       trail()
         .join()
