@@ -62,6 +62,21 @@ test('the inspector leaves the selection and the result of a fault in view', asy
     await expectInView(inspector, visitors);
   });
 
+  await test.step('Pods are named by their visible text, and described by their full name', async () => {
+    const pod = target(page, 'machine:worker-1').locator('[data-key*="/default/"]').first();
+    await page.keyboard.press('0');
+    await expect(pod).toHaveAccessibleName(/^shop[ -]…?\w{5}$/);
+    await expect(pod).toHaveAccessibleDescription(/^shop-\w+-\w{5}: Running/);
+    const { violations } = await new AxeBuilder({ page }).withRules('label-content-name-mismatch').analyze();
+    expect(violations.flatMap(({ nodes }) => nodes.map(({ html }) => html))).toEqual([]);
+  });
+
+  await test.step('wider paragraph spacing leaves a node’s status inside its card', async () => {
+    await page.addStyleTag({ content: 'p { margin-bottom: 2em !important }' });
+    const offset = async () => (await boxOf(worker.getByText(/^Powered off/))).y - (await boxOf(worker)).y;
+    await expect.poll(offset).toBeGreaterThan(0);
+  });
+
   await test.step('a tooltip stays while the pointer is on it', async () => {
     await page.getByRole('tab', { name: 'Present' }).hover();
     const tip = page.locator('[data-radix-popper-content-wrapper]');

@@ -39,7 +39,7 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
       await press(page, 'ArrowRight');
       await expect(part).toBeFocused();
     }
-    await hear(/^button, shop-.*Running/);
+    await hear(/^button, shop \w{5}, shop-.*Running/);
     await press(page, 'ArrowRight');
     await hear(/^button, link between .*worker-1/);
     await press(page, 'ArrowDown');

@@ -177,14 +177,14 @@ function foldedNews({ parts }: MachineView, card: CardLayout, status: Note, note
 
 function Notes({ notes, children }: { readonly notes: readonly Note[]; readonly children?: ReactNode }): ReactNode {
   return (
-    <p title={notes.map(({ text }) => text).join('\n')}>
+    <div title={notes.map(({ text }) => text).join('\n')}>
       {notes.map(({ text, isBad }, i) => (
         <span key={i} data-bad={isBad || undefined}>
           {text}
         </span>
       ))}
       {children}
-    </p>
+    </div>
   );
 }
 

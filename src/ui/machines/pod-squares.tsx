@@ -1,4 +1,4 @@
-import { memo, type ReactNode } from 'react';
+import { Fragment, memo, type ReactNode } from 'react';
 import { workloadOf } from '../../explain/subject.ts';
 import { colourOf } from '../../observe/model/colours.ts';
 import { STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
@@ -101,6 +101,9 @@ const Square = memo(function Square({ place, host, hasName, words, hold, colour,
   const { pod, x, y, width, height } = place;
   const lines = hasName ? podLines(place, words, hold) : [];
   const title = podTitle(pod, words, hold);
+  // Voice control finds a Pod by its visible text. If that is shortened, the full name becomes the description.
+  const visible = lines.map(({ text }) => text).join(' ');
+  const isShortened = !title.replace(':', '').includes(visible);
   const lineHeight = Math.min(15, height / 2 - 1);
   return (
     <g
@@ -109,21 +112,23 @@ const Square = memo(function Square({ place, host, hasName, words, hold, colour,
       data-frame={frame}
       role="button"
       tabIndex={-1}
-      aria-label={title}
+      aria-label={isShortened ? visible : title}
+      aria-description={isShortened ? title : undefined}
       {...podProps(pod, host)}
     >
       <title>{title}</title>
       <PodMark shape={pod.shape} size={height} width={width} colour={colour} />
       {lines.map(({ text, size, isMono }, i) => (
-        <text
-          key={i}
-          className={isMono ? css.suffix : undefined}
-          x={width / 2}
-          y={height / 2 + (i - (lines.length - 1) / 2) * lineHeight}
-          fontSize={size}
-        >
-          {text}
-        </text>
+        <Fragment key={i}>
+          <text
+            className={isMono ? css.suffix : undefined}
+            x={width / 2}
+            y={height / 2 + (i - (lines.length - 1) / 2) * lineHeight}
+            fontSize={size}
+          >
+            {text}
+          </text>{' '}
+        </Fragment>
       ))}
       {frame !== 'none' && <rect className={css.frame} x={-2} y={-2} width={width + 4} height={height + 4} rx={5} />}
       {hold !== undefined && <path className={css.held} data-held d={`M${width - 3} -3l5.5 9h-11z`} />}
