@@ -72,6 +72,13 @@ test('the map shows connections, heartbeats and a command’s trail, under the n
     /^5 chose worker-\d$/,
     '6 starts a Pod',
   ]);
+  // In a narrow card, add-ons fold away to make room for the note.
+  await page.setViewportSize({ width: 390, height: 844 });
+  const card = map().locator('[data-size]:has([data-did])');
+  await expect(card.getByText('kindnet')).toHaveCount(0);
+  await expect(card.locator('[data-did]')).toBeInViewport({ ratio: 0.95 });
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(card.getByText('kindnet')).toBeVisible();
   await run(cluster, 'kubectl delete deployment trail');
   await run(cluster, 'fault pause worker-2/kubelet');
   await passTime(page, 14);

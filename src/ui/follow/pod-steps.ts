@@ -33,15 +33,6 @@ export function firstScheduledPod(command: CommandChain): string | undefined {
   return notesOf(command, 'schedule')[0]?.note.uid ?? startedPod(command);
 }
 
-/** The uids of the Pods that each node had begun to start by that time, with the earliest node first. */
-export function startedPodsByNode(command: CommandChain, until: Micros): Set<string>[] {
-  const byNode = new Map<string, Set<string>>();
-  for (const { note, at } of notesOf(command, 'pod.sandbox'))
-    if (note.state === 'ready' && at <= until)
-      byNode.set(note.node, (byNode.get(note.node) ?? new Set<string>()).add(note.uid));
-  return [...byNode.values()];
-}
-
 export function stoppedPod(command: CommandChain): string | undefined {
   return notesOf(command, 'container').find(({ note }) => note.state === 'stopping')?.note.uid;
 }
@@ -54,15 +45,7 @@ export function startSteps(command: CommandChain, uid: string): FollowStep[] {
   if (first === undefined) return steps;
   const { node, pod } = first.note;
   const runtime = { part: 'runtime', actors: [runtimeOn(node)], pod: uid } as const;
-  steps.push(
-    ...askSteps(
-      command,
-      first,
-      ['RunPodSandbox', 'CreateContainer'],
-      'start',
-      `asks the container runtime to start ${nameOf(pod)}`,
-    ),
-  );
+  steps.push(...askToStart(command, first));
   const pull = notesOf(command, 'pull').find(
     ({ cause, note, at }) =>
       cause === first.cause && note.node === node && note.state !== 'started' && at <= (running?.at ?? Infinity),
@@ -102,6 +85,23 @@ export function startSteps(command: CommandChain, uid: string): FollowStep[] {
     });
   }
   return steps;
+}
+
+/** One step for each of the first `limit` kubelets that had begun to start the command's Pods by that time. */
+export function kubeletSteps(command: CommandChain, until: Micros, limit: number): FollowStep[] {
+  const sandboxes = notesOf(command, 'pod.sandbox').filter(({ note, at }) => note.state === 'ready' && at <= until);
+  const nodes = [...new Set(sandboxes.map(({ note }) => note.node))].slice(0, limit);
+  return nodes.flatMap((node) => {
+    const [first, ...later] = sandboxes.filter(({ note }) => note.node === node);
+    if (first === undefined) return [];
+    const startsSeveral = later.some(({ note }) => note.uid !== first.note.uid);
+    return askToStart(command, first).map((step) => (startsSeveral ? { ...step, did: 'starts Pods' } : step));
+  });
+}
+
+function askToStart(command: CommandChain, started: NoteOf<'container' | 'pod.sandbox'>): FollowStep[] {
+  const does = `asks the container runtime to start ${nameOf(started.note.pod)}`;
+  return askSteps(command, started, ['RunPodSandbox', 'CreateContainer'], 'start', does);
 }
 
 function scheduleSteps(command: CommandChain, uid: string): FollowStep[] {

@@ -4,7 +4,7 @@ import type { CommandChain } from '../../observe/model/command-chains.ts';
 import type { Arrow, FollowStep } from '../../observe/model/follow-step.ts';
 import type { Model } from '../stores/trace-store.ts';
 import { chainOfCommand } from './follow.ts';
-import { firstScheduledPod, startedPodsByNode, startSteps } from './pod-steps.ts';
+import { firstScheduledPod, kubeletSteps } from './pod-steps.ts';
 
 export interface TrailStop {
   readonly number: number;
@@ -21,7 +21,7 @@ const SHOWN_FOR = 8 * SECOND;
 /** Later effects, such as the rest of a rollout, add no stops. */
 const MAX_LENGTH = 5 * SECOND;
 /** Marking more kubelets would crowd the map of a large cluster. */
-const MAX_KUBELETS = 6;
+const MAX_KUBELETS = 10;
 
 /** A command such as `kubectl edit` can run for minutes before it writes. */
 const startOf = ({ writes, at }: CommandChain): Micros => writes[0]?.at ?? at;
@@ -59,12 +59,6 @@ export function trailOf(model: Pick<Model, 'world' | 'history' | 'journal'>, now
 
 /** Kubelets start their Pods independently, so they share one number. Any other step stands alone. */
 function parallelSteps(command: CommandChain, step: FollowStep, until: Micros): FollowStep[] {
-  if (step.key !== 'start') return [step];
-  const nodes = startedPodsByNode(command, until).slice(0, MAX_KUBELETS);
-  const starts = nodes.flatMap(([first = '', ...others]) => {
-    const start = startSteps(command, first).find(({ key }) => key === 'start');
-    if (start === undefined) return [];
-    return others.length > 0 ? { ...start, did: 'starts Pods' } : start;
-  });
+  const starts = step.key === 'start' ? kubeletSteps(command, until, MAX_KUBELETS) : [];
   return starts.length > 0 ? starts : [step];
 }

@@ -5,6 +5,7 @@ import type { ShownPod } from '../selectors/pod-status.ts';
 import { targetProps, type Marks } from './marks.ts';
 import { podProps, podTitle, type PodLook } from './pod-squares.tsx';
 import css from './pods.module.css';
+import { useTrailStop } from './trail-note.tsx';
 
 const nameOf = ({ owner }: ShownPod): string => (owner === 'coredns' ? 'CoreDNS' : owner);
 const isWell = ({ shape }: ShownPod): boolean => shape === 'running' || shape === 'done';
@@ -13,6 +14,7 @@ const isNetwork = ({ owner }: ShownPod): boolean =>
   ADDONS.some(({ part, name }) => part === 'pod-network' && name === owner);
 const widthOf = (pod: ShownPod): number => nameOf(pod).length * 6 + 32;
 const MORE = 24;
+const TRAIL_NOTE_WIDTH = 96;
 
 /** Failing ones come first, and then DNS and the Pod network, which every application uses. */
 function rankOf(pod: ShownPod): number {
@@ -28,16 +30,17 @@ interface Props extends Marks {
   readonly pods: readonly ShownPod[];
   readonly host: string;
   readonly look: PodLook;
-  /** The width that the names may take. The others are counted. */
+  /** The width that the names share with the trail's note. The others are counted. */
   readonly room?: number;
 }
 
 /** The cluster's own Pods on a node, by name. */
 export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): ReactNode {
+  const free = useTrailStop('kubelet', [host]) === undefined ? room : room - TRAIL_NOTE_WIDTH;
   const sorted = byImportance(pods);
   const widthUpTo = (count: number): number => sorted.slice(0, count).reduce((sum, pod) => sum + widthOf(pod), 0);
-  const fitsAll = widthUpTo(sorted.length) <= room;
-  const shown = sorted.filter((_, i) => fitsAll || widthUpTo(i + 1) <= room - MORE);
+  const fitsAll = widthUpTo(sorted.length) <= free;
+  const shown = sorted.filter((_, i) => fitsAll || widthUpTo(i + 1) <= free - MORE);
   const folded = sorted.slice(shown.length);
   return (
     <>
@@ -59,7 +62,7 @@ export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): 
           </span>
         </button>
       ))}
-      {room >= MORE && <MoreAddOns pods={folded} />}
+      {free >= MORE && <MoreAddOns pods={folded} />}
     </>
   );
 }

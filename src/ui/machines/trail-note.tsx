@@ -4,6 +4,10 @@ import css from './lines.module.css';
 
 export const TrailContext = createContext<readonly TrailStop[]>([]);
 
+export function useTrailStop(program: string, hosts: readonly string[]): TrailStop | undefined {
+  return useContext(TrailContext).find((stop) => stop.program === program && hosts.includes(stop.host));
+}
+
 interface Props {
   /** The machines that the row or card stands for. */
   readonly hosts: readonly string[];
@@ -14,7 +18,7 @@ interface Props {
 
 /** What a component has just done for the last command. */
 export function TrailNote({ hosts, program, children }: Props): ReactNode {
-  const stop = useContext(TrailContext).find((own) => own.program === program && hosts.includes(own.host));
+  const stop = useTrailStop(program, hosts);
   if (stop === undefined) return children;
   return (
     <span className={css.did} title={stop.did} data-did={program} data-bad={stop.isBad || undefined}>
