@@ -75,8 +75,9 @@ test('the map shows connections, heartbeats and a command’s trail, under the n
   // In a narrow card, add-ons fold away to make room for the note.
   await page.setViewportSize({ width: 390, height: 844 });
   const card = map().locator('[data-size]:has([data-did])');
-  await expect(card.getByText('kindnet')).toHaveCount(0);
+  await expect(map().locator('.react-flow')).toHaveCount(0);
   await expect(card.locator('[data-did]')).toBeInViewport({ ratio: 0.95 });
+  await expect(card.getByText(/^(CoreDNS|kindnet)$/)).toHaveCount(0);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(card.getByText('kindnet')).toBeVisible();
   await run(cluster, 'kubectl delete deployment trail');
@@ -222,6 +223,17 @@ test('a rollout shows two colours and its trouble in words, and the next selecti
   await expect.poll(async () => new Set(await fills()).size).toBe(2);
   await run(cluster, 'kubectl delete deployment shop');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
+});
+
+test('scrolling the etcd log reaches all of its 80 rows', async () => {
+  await page.getByRole('tab', { name: 'etcd log' }).click();
+  const log = page.getByRole('region', { name: 'etcd log' });
+  const rowsAtTop = async () => {
+    await log.evaluate((element) => element.scrollTo(0, -element.scrollHeight));
+    return log.getByRole('row').count();
+  };
+  await expect.poll(rowsAtTop).toBe(80);
+  await log.evaluate((element) => element.scrollTo(0, 0));
 });
 
 test('a switch shows all traffic, and no packet covers text', async () => {

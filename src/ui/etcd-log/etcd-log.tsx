@@ -27,6 +27,7 @@ import { MemberActions } from './etcd-members.tsx';
 const EntryCard = late(async () => (await import('./entry-card.tsx')).EntryCard);
 
 const ROWS = 80;
+const SCREENS_OF_ROWS = 3;
 
 /** The changes to the user's objects, or the raw log: a column per member and a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
@@ -37,15 +38,17 @@ export function EtcdLog(): ReactNode {
   const entry = useView((view) => view.entry);
   const set = useView((view) => view.set);
   const [renewals, setRenewals] = useState(false);
+  const [list, count] = useRowsInView();
+  // Finding a row parses its object, so older rows are only added as the user scrolls towards them.
+  const limit = entry === undefined ? Math.min(ROWS, count * SCREENS_OF_ROWS) : ROWS;
   const { rows, commit } = useMemo(
     () =>
       isRaw
         ? logRows(world, history, column, { count: ROWS, renewals, around: entry })
-        : { rows: ownRows(world, history, ROWS), commit: 0 },
+        : { rows: ownRows(world, history, limit), commit: 0 },
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
-    [world, history, column, tick, renewals, entry, isRaw],
+    [world, history, column, tick, renewals, entry, isRaw, limit],
   );
-  const [list, count] = useRowsInView();
   // A chosen row can be anywhere, so all of them are elements then.
   const above = entry === undefined ? Math.max(0, rows.length - count) : 0;
   const empty = isRaw ? 'No member has written to its log yet.' : 'Changes to your objects appear here.';
