@@ -118,6 +118,11 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
       <ComponentWires layout={layout} view={view} />
       <Wires layout={layout} cuts={cuts} pulled={pulled} links={links} selected={idOf(selected)} aimed={idOf(aimed)} />
       <OuterLanes layout={layout} lanes={traffic.lanes} />
+      {showsTrail && (
+        <Boundary part="The command’s trail" frame={inCard}>
+          <TrailLines layout={layout} view={view} onChange={setTrail} />
+        </Boundary>
+      )}
       {!isFollowing && <Packets layout={layout} />}
       <TrailContext value={trail}>
         <NodeCards {...{ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }} />
@@ -133,11 +138,6 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
       })}
       {cloud && options.hasLoadBalancer && <Site view={cloud} box={entrance} role="entrance" {...marksOf('cloud')} />}
       <WaitingPods scale={scale} pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
-      {showsTrail && (
-        <Boundary part="The command’s trail" frame={inCard}>
-          <TrailLines layout={layout} view={view} onChange={setTrail} />
-        </Boundary>
-      )}
       <FollowOverlay layout={layout} />
     </div>
   );

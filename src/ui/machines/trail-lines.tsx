@@ -50,24 +50,29 @@ export function TrailLines({ layout, view, onChange }: Props): ReactNode {
   if (stops.length === 0) return null;
   const paths = stops.flatMap((stop) => pathsOf(layout, view, stop)).filter((path) => path !== undefined);
   return (
-    <svg className={`${css.lines} ${css.above} ${css.trail}`} aria-hidden="true" data-trail>
-      <path d={paths.map((path) => roundedPath(path, 5)).join('')} />
-      {stops.map((stop) => {
-        const point = badgeOf(layout, stop);
-        return (
-          point && (
-            <g
-              key={`${stop.number} ${stop.host}`}
-              transform={`translate(${point.x} ${point.y})`}
-              data-bad={stop.isBad || undefined}
-            >
-              <circle r={layout.table.radius < 12 ? 7 : 9} />
-              <text>{stop.number}</text>
-            </g>
-          )
-        );
-      })}
-    </svg>
+    <>
+      {/* The lines pass behind the cards, as the wires do. Only the numbers are drawn on top. */}
+      <svg className={`${css.lines} ${css.trail}`} aria-hidden="true" data-trail="lines">
+        <path d={paths.map((path) => roundedPath(path, 5)).join('')} />
+      </svg>
+      <svg className={`${css.lines} ${css.above} ${css.trail}`} aria-hidden="true" data-trail="numbers">
+        {stops.map((stop) => {
+          const point = badgeOf(layout, stop);
+          return (
+            point && (
+              <g
+                key={`${stop.number} ${stop.host}`}
+                transform={`translate(${point.x} ${point.y})`}
+                data-bad={stop.isBad || undefined}
+              >
+                <circle r={layout.table.radius < 12 ? 7 : 9} />
+                <text>{stop.number}</text>
+              </g>
+            )
+          );
+        })}
+      </svg>
+    </>
   );
 }
 
@@ -81,7 +86,7 @@ function pathsOf(layout: Layout, view: MapView, { host, program, arrows }: Trail
   return [uplinkRoute(layout, host, program, server), onward];
 }
 
-/** A corner of the component, or of its machine if the component isn't drawn. */
+/** A corner of the component, or the edge of its machine if the component isn't drawn. */
 function badgeOf(layout: Layout, { host, program }: TrailStop): Point | undefined {
   const { columns, rows, radius } = layout.table;
   const place = layout.places.get(host);
@@ -90,6 +95,9 @@ function badgeOf(layout: Layout, { host, program }: TrailStop): Point | undefine
     const { x, y } = tileOf(layout, place, program);
     return { x: x + radius + 3, y: y + radius - 4 };
   }
-  const kubelet = program === 'kubelet' ? cardLayoutOf(place).kubelet : undefined;
-  return { x: place.x + (kubelet ? kubelet.x - 4 : 0), y: place.y + (kubelet?.y ?? 4) + 2 };
+  if (program !== 'kubelet') return { x: place.x, y: place.y + 6 };
+  const { kubelet, pods } = cardLayoutOf(place);
+  if (kubelet) return { x: place.x + kubelet.x - 4, y: place.y + kubelet.y + 2 };
+  // A small card has its name in the corner, so the number goes beside the Pods.
+  return { x: place.x - 2, y: place.y + Math.min(pods.y + 10, place.height - 4) };
 }
