@@ -1,0 +1,6 @@
+import { permissionsScenario } from './permissions.testing.ts';
+import type { ScenarioGenerator } from './steps.testing.ts';
+
+export const GENERATORS: Readonly<Record<string, ScenarioGenerator>> = {
+  permissions: permissionsScenario,
+};
