@@ -1,5 +1,6 @@
 // Decides who may use an API server behind kube-apiserver, which passes requests on and names the user. Models apiserver's delegating
 // authentication and authorization.
+import { headerValues } from '../lib/repeated-headers.ts';
 import type { ConfigMap, SubjectAccessReview } from '../api/types.gen.ts';
 import { SECOND, type Env, type Micros } from '../sim/env.ts';
 import { RpcFailure, type Exchange } from '../sim/net/http.ts';
@@ -39,7 +40,7 @@ export class DelegatedAccess {
   ): Promise<{ readonly code: number; readonly text: string } | undefined> {
     const user = exchange.request.headers['x-remote-user'] ?? '';
     if (user === '' || !(await this.#isProxy(exchange.certificate))) return { code: 401, text: 'Unauthorized' };
-    const groups = (exchange.request.headers['x-remote-group'] ?? '').split(',');
+    const groups = headerValues(exchange.request.headers['x-remote-group']);
     if (groups.includes('system:masters') || (await this.#isAllowed(user, groups, asked))) return undefined;
     return { code: 403, text: `forbidden: User "${user}" cannot ${asked.verb} path "${asked.path}"` };
   }

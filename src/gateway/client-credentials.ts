@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
+import { isRepeatable, joinHeaderValues } from '../lib/repeated-headers.ts';
 
 /** The client certificate of a connection: PEM. The handshake has proved that the client has its key, and nothing else. */
 export function certificateOf(socket: Socket): string | undefined {
@@ -16,7 +17,8 @@ const IMPERSONATION = 'impersonate-';
 export function passedHeaders(request: IncomingMessage): Record<string, string> {
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(request.headers)) {
-    if (value !== undefined && (PASSED.has(name) || name.startsWith(IMPERSONATION))) headers[name] = String(value);
+    if (isRepeatable(name)) headers[name] = joinHeaderValues(request.headersDistinct[name] ?? []);
+    else if (value !== undefined && (PASSED.has(name) || name.startsWith(IMPERSONATION))) headers[name] = String(value);
   }
   // The API server reads no other scheme. A password must not get into a recording.
   const { authorization } = request.headers;

@@ -1,3 +1,4 @@
+import { isRepeatable, joinHeaderValues } from '../../lib/repeated-headers.ts';
 import {
   gatewayOutputText,
   parseGatewayInput,
@@ -82,6 +83,15 @@ function actionOf({ method, path, headers }: Extract<GatewayInput, { t: 'request
   return { by: 'client', client, method, path: path.split('?')[0] ?? '' };
 }
 
+/** Recordings up to 0.10.0 have a repeated header as one comma-separated line. */
+function withSeparateValues(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const lists = Object.entries(headers).filter(([name, value]) => isRepeatable(name) && !value.endsWith('\n'));
+  return {
+    ...headers,
+    ...Object.fromEntries(lists.map(([name, value]) => [name, joinHeaderValues(value.split(/, ?/))])),
+  };
+}
+
 /**
  * One connection of a client is one connection to the control plane, so that the balancer spreads them. The first request
  * brings the client's certificate. Returns whether the answer has begun.
@@ -98,7 +108,7 @@ function begin(
   clients.set(conn, client);
   let answered = false;
   const stream = client.stream(
-    { method, path, headers, body },
+    { method, path, headers: withSeparateValues(headers), body },
     {
       head(response) {
         if (!exchanges.has(id)) return;

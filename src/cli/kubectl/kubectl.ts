@@ -1,3 +1,4 @@
+import { joinHeaderValues } from '../../lib/repeated-headers.ts';
 import { hasFeature } from '../../api/features.ts';
 import { base64ToText } from '../../lib/base64.ts';
 import { isKeyPair } from '../../lib/x509/key-pair.ts';
@@ -244,10 +245,13 @@ function serverFor(
   const global = (name: string): string => (own.some((flag) => flag.name === name) ? '' : flags.string(name));
   const headers: Record<string, string> = {};
   if (flags.string('as') !== '') headers['impersonate-user'] = flags.string('as');
-  if (flags.list('as-group').length > 0) headers['impersonate-group'] = flags.list('as-group').join(',');
+  if (flags.list('as-group').length > 0) headers['impersonate-group'] = joinHeaderValues(flags.list('as-group'));
   if (flags.string('as-uid') !== '') headers['impersonate-uid'] = flags.string('as-uid');
-  for (const [key, value] of Object.entries(flags.pairs('as-user-extra')))
-    headers[`impersonate-extra-${key.toLowerCase()}`] = value;
+  for (const pair of flags.list('as-user-extra')) {
+    const [key = '', ...value] = pair.split('=');
+    const name = `impersonate-extra-${key.toLowerCase()}`;
+    headers[name] = (headers[name] ?? '') + joinHeaderValues([value.join('=')]);
+  }
   if (headers['impersonate-user'] === undefined && Object.keys(headers).length > 0)
     throw new CliError(
       `requesting uid, groups or user-extra for ${global('user') || str(context, 'user')} without impersonating a user`,

@@ -1,4 +1,5 @@
 import type { ApiError } from '../../api/status.ts';
+import type { FieldSelector } from '../../api/field-selector.ts';
 import { groupResource } from '../../api/group-names.ts';
 import { failure, quote } from '../../api/status.ts';
 
@@ -19,6 +20,8 @@ export interface Attributes {
   readonly resource: string;
   readonly subresource: string;
   readonly name: string;
+  /** Of a list, a watch or the deletion of a collection. */
+  readonly fieldSelector?: FieldSelector;
 }
 
 export interface AccessDecision {
@@ -32,8 +35,18 @@ export interface Authorizer {
 }
 
 export const MASTERS = 'system:masters';
-export const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 export const AUTHENTICATED = 'system:authenticated';
+export const UNAUTHENTICATED = 'system:unauthenticated';
+export const ANONYMOUS: User = { name: 'system:anonymous', groups: [UNAUTHENTICATED] };
+const KUBELET_PREFIX = 'system:node:';
+
+/** Models AuthenticatedGroupAdder: a user is in `system:authenticated` unless something says otherwise. */
+export const lacksAuthenticatedGroup = ({ name, groups }: User): boolean =>
+  name !== ANONYMOUS.name && !groups.includes(AUTHENTICATED) && !groups.includes(UNAUTHENTICATED);
+
+/** The node that a kubelet's credentials name, or undefined for any other user. */
+export const nodeOfKubelet = ({ name, groups }: User): string | undefined =>
+  name.startsWith(KUBELET_PREFIX) && groups.includes('system:nodes') ? name.slice(KUBELET_PREFIX.length) : undefined;
 
 /** Models apiserver/pkg/endpoints/handlers/responsewriters/errors.go. */
 export function forbiddenByAuthorizer(user: User, info: Attributes, reason = ''): ApiError {

@@ -29,7 +29,7 @@ import { forward } from './aggregation/proxy.ts';
 import { remoteApiOf } from './aggregation/remote-apis.ts';
 import { oneAnswer, type Answers } from './answers.ts';
 import type { Attributes, User } from './auth.ts';
-import { impersonated, NobodyToBe } from './auth/impersonate.ts';
+import { impersonated } from './auth/impersonate.ts';
 import { ANONYMOUS, forbiddenByAuthorizer } from './auth.ts';
 import { handleNonResource } from './discovery/mux.ts';
 import { servesGroupVersion } from './discovery/groups.ts';
@@ -202,16 +202,14 @@ interface Identity {
 
 /** The user that sent the request, or the one that it impersonates. */
 function identify(server: Server, exchange: Exchange, info: Attributes): Identity {
-  const { headers, path } = exchange.request;
+  const { headers } = exchange.request;
   const user = server.authenticator.authenticate(server, exchange);
   if (user === undefined) return { user: ANONYMOUS, refuse: (ctx) => respondError(ctx, unauthorized()) };
   try {
     return { user: impersonated(server, user, headers, info) ?? user };
   } catch (error) {
-    if (error instanceof ApiError) return { user, refuse: (ctx) => respondForbidden(ctx, error) };
-    if (!(error instanceof NobodyToBe)) throw error;
-    const text = `Internal Server Error: ${JSON.stringify(path)}: ${error.message}\n`;
-    return { user, refuse: (ctx) => respondPlain(ctx, 500, text) };
+    if (!(error instanceof ApiError)) throw error;
+    return { user, refuse: (ctx) => respondForbidden(ctx, error) };
   }
 }
 

@@ -1,4 +1,6 @@
 // Models apiserver/pkg/endpoints/request/requestinfo.go.
+import { FieldSelectorError, parseFieldSelector, requiredValue, type FieldSelector } from '../../api/field-selector.ts';
+import { pathSegment } from '../../api/names.ts';
 import { unescapeUrl } from '../../lib/url.ts';
 import { memoize } from '../../lib/memoize.ts';
 
@@ -15,6 +17,7 @@ export interface RequestInfo {
   readonly subresource: string;
   readonly name: string;
   readonly parts: readonly string[];
+  readonly fieldSelector: FieldSelector;
 }
 
 const NAMESPACE_SUBRESOURCES = new Set(['status', 'finalize']);
@@ -42,6 +45,7 @@ function readRequest(method: string, path: string, query: URLSearchParams): Requ
   const version = decoded[grouped ? 2 : 1] ?? '';
   const { namespace, parts } = scopeOf(decoded.slice(grouped ? 3 : 2));
   const name = parts[1] ?? '';
+  const fieldSelector = name === '' ? (tryFieldSelector(query.get('fieldSelector') ?? '') ?? []) : [];
   return {
     isResourceRequest: true,
     path,
@@ -51,9 +55,10 @@ function readRequest(method: string, path: string, query: URLSearchParams): Requ
     version,
     namespace,
     resource: parts[0] ?? '',
-    name: name !== '' ? name : nameFromSelector(method, query),
+    name: name !== '' ? name : nameFromSelector(method, fieldSelector),
     subresource: parts[2] ?? '',
     parts,
+    fieldSelector,
   };
 }
 
@@ -69,6 +74,7 @@ const EMPTY: RequestInfo = {
   subresource: '',
   name: '',
   parts: [],
+  fieldSelector: [],
 };
 
 function scopeOf(rest: readonly string[]): { namespace: string; parts: readonly string[] } {
@@ -90,7 +96,7 @@ function verbOf(method: string, name: string, query: URLSearchParams): string {
       return name === '' ? 'deletecollection' : 'delete';
     case 'GET':
     case 'HEAD':
-      if (name !== '') return isTrue(query.get('watch')) ? 'watch' : 'get';
+      if (name !== '') return 'get';
       return isTrue(query.get('watch')) ? 'watch' : 'list';
     default:
       return method.toLowerCase();
@@ -102,8 +108,17 @@ export function isTrue(text: string | null): boolean {
 }
 
 /** For authorization, a list with a name in its field selector names that object. */
-function nameFromSelector(method: string, query: URLSearchParams): string {
-  if (method !== 'GET') return '';
-  const match = /(?:^|,)metadata\.name==?([^,]+)(?:,|$)/.exec(query.get('fieldSelector') ?? '');
-  return match?.[1] ?? '';
+function nameFromSelector(method: string, selector: FieldSelector): string {
+  const name = method === 'GET' ? (requiredValue(selector, 'metadata.name') ?? '') : '';
+  return pathSegment(name).length === 0 ? name : '';
+}
+
+/** Undefined for an invalid selector. Authorization then ignores it, and the handler reports the error. */
+export function tryFieldSelector(text: string): FieldSelector | undefined {
+  try {
+    return parseFieldSelector(text);
+  } catch (error) {
+    if (error instanceof FieldSelectorError) return undefined;
+    throw error;
+  }
 }

@@ -9,7 +9,7 @@ import type { AdmissionConfiguration } from './admission/configuration.ts';
 import type { AuditIds } from './audit-ids.ts';
 import type { Authorizer, User } from './auth.ts';
 import type { Rbac } from './auth/rbac.ts';
-import type { AuditLog, AuditRecord, RequestContext } from './context.ts';
+import type { AuditLog, AuditRecord, RequestContext, WriteContext } from './context.ts';
 import type { StartHooks } from './start-hooks.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
 import type { Registry } from './registry.ts';
@@ -157,7 +157,7 @@ export interface Rules {
   /** Adds the creation time or the creator to a new object. */
   stamp?(object: KubeObject, now: string, user: User): KubeObject;
   /** Checks additional permissions for this object. Throws ApiError. `old` is absent for a creation. */
-  authorize?(server: Server, resource: ServedResource, user: User, object: KubeObject, old?: KubeObject): void;
+  authorize?(server: Server, resource: ServedResource, ctx: WriteContext, object: KubeObject, old?: KubeObject): void;
   /** Works as `stamp` for updates. */
   stampUpdate?(next: KubeObject, current: KubeObject, now: string): KubeObject;
   /** Marks the object at the first request to delete it, instead of the usual rules. */

@@ -1,3 +1,4 @@
+import { isRepeatable, joinHeaderValues } from '../../lib/repeated-headers.ts';
 import { followUrl, parseUrl, type Url } from '../../lib/url.ts';
 import { SECOND } from '../../sim/env.ts';
 import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
@@ -69,12 +70,14 @@ async function ask(task: Task, { values, repeated }: Options, url: Url, ip: stri
 
 /** Reads headers as a user writes them: `Name: value`. */
 export function givenHeaders(lines: readonly string[] = []): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    lines.map((line): readonly [string, string] => {
-      const [name = '', ...rest] = line.split(':');
-      return [name.toLowerCase(), rest.join(':').trim()];
-    }),
-  );
+  const headers = new Map<string, string>();
+  for (const line of lines) {
+    const [given = '', ...rest] = line.split(':');
+    const [name, value] = [given.toLowerCase(), rest.join(':').trim()];
+    const earlier = isRepeatable(name) ? headers.get(name) : undefined;
+    headers.set(name, earlier === undefined ? value : joinHeaderValues([earlier, value]));
+  }
+  return Object.fromEntries(headers);
 }
 
 async function save(task: Task, options: Options, url: Url, answer: HttpResponse): Promise<number> {

@@ -4,6 +4,7 @@ import { createHarness, type Harness } from '../../control-plane/kube-apiserver/
 import { reconcileAggregation } from '../../control-plane/kube-controller-manager/controllers/clusterrole-aggregation-controller.ts';
 import type { ClusterRole } from '../../api/types.gen.ts';
 import { parseFlags } from '../../lib/flags.ts';
+import { deepEqual } from '../../lib/json.ts';
 import { MILLISECOND } from '../../lib/time.ts';
 import { ADMINISTRATOR, headersOf, verdictOf, type Step, type Verdict } from './steps.testing.ts';
 
@@ -28,9 +29,10 @@ export async function startSimulatedServer(): Promise<(step: Step) => Promise<Ve
   };
 }
 
-/** Runs the controller until it has nothing to write, because an aggregated role can be part of another. */
+/** Runs the controller until it changes nothing, because an aggregated role can be part of another. */
 async function aggregate(harness: Harness): Promise<void> {
-  const { items } = (await harness.call('GET', CLUSTER_ROLES)).body as { items: ClusterRole[] };
+  const list = async (): Promise<ClusterRole[]> => (await harness.call('GET', CLUSTER_ROLES)).body.items;
+  const items = await list();
   const type = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole' };
   const cache = fakeCache(...items.map((role) => ({ ...role, ...type })));
   const request = { object: undefined, cache, memory: undefined, now: 0, uptime: 0, flags: parseFlags([]) };
@@ -44,5 +46,5 @@ async function aggregate(harness: Harness): Promise<void> {
     if (status !== 200) throw new Error(text);
   }
   await harness.advance(10 * MILLISECOND);
-  if (writes.length > 0) await aggregate(harness);
+  if (!deepEqual(await list(), items)) await aggregate(harness);
 }

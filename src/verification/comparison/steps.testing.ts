@@ -2,6 +2,7 @@
 import type { Parsed } from '../../control-plane/kube-apiserver/harness.testing.ts';
 import { deepEqual } from '../../lib/json.ts';
 import type { Random } from '../../sim/env.ts';
+import { shuffled } from '../../sim/random.ts';
 
 export interface Step {
   readonly method: string;
@@ -44,6 +45,14 @@ export interface RecordedStep extends Step {
 export const ADMINISTRATOR = { name: 'administrator', groups: ['system:masters'] };
 
 export const pick = <T>(random: Random, choices: readonly T[]): T => choices[random.below(choices.length)] as T;
+
+/** Between one and `max` different choices. */
+export const some = <T>(random: Random, choices: readonly T[], max: number): T[] =>
+  shuffled(choices, random).slice(0, 1 + random.below(max));
+
+export function create(collection: string, name: string, fields: object = {}): Step {
+  return { setup: true, method: 'POST', path: collection, body: { metadata: { name }, ...fields } };
+}
 
 export function headersOf({ method, headers }: Step): NonNullable<Step['headers']> {
   return { 'content-type': method === 'PATCH' ? 'application/merge-patch+json' : 'application/json', ...headers };

@@ -1,3 +1,4 @@
+import { joinHeaderValues } from '../../../lib/repeated-headers.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { API_SERVICE, ENDPOINT_SLICE, SERVICE } from '../../../api/kinds/index.ts';
 import { conditionOf } from '../../../api/conditions.ts';
@@ -87,12 +88,12 @@ export function clientOf(server: Server, { spec: { service, caBundle } }: Remote
 export function userHeaders({ name, uid, groups, extra = {} }: User): Readonly<Record<string, string>> {
   return {
     'x-remote-user': name,
-    'x-remote-group': groups.join(','),
+    'x-remote-group': joinHeaderValues(groups),
     ...(uid === undefined ? {} : { 'x-remote-uid': uid }),
     ...Object.fromEntries(
       Object.entries(extra).map(([key, values]) => [
         `x-remote-extra-${encodeURIComponent(key.toLowerCase())}`,
-        values.join(','),
+        joinHeaderValues(values),
       ]),
     ),
   };

@@ -1,11 +1,12 @@
 // The user behind a request. Models apiserver/pkg/authentication/request.
+import { headerValues } from '../../../lib/repeated-headers.ts';
 import { ClientCertificates } from '../../../lib/x509/client-certificates.ts';
 import { DerError } from '../../../lib/x509/der.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Options } from '../options.ts';
 import type { RequestAuthenticator, Server } from '../server.ts';
 import type { User } from '../auth.ts';
-import { ANONYMOUS, AUTHENTICATED } from '../auth.ts';
+import { ANONYMOUS, AUTHENTICATED, lacksAuthenticatedGroup } from '../auth.ts';
 import { userOfBootstrapToken } from './bootstrap-tokens.ts';
 import { accountOfToken } from './service-account-tokens.ts';
 
@@ -63,13 +64,11 @@ export class Authenticator implements RequestAuthenticator {
     if (proxy === undefined) return undefined;
     if (this.#proxyNames.length > 0 && !this.#proxyNames.includes(proxy.name))
       throw new DerError(`x509: subject with cn=${proxy.name} is not in the allowed list`);
-    const groups = (headers['x-remote-group'] ?? '').split(',').map((group) => group.trim());
-    return { name, groups: groups.filter((group) => group !== '') };
+    return { name, groups: headerValues(headers['x-remote-group']) };
   }
 
-  /** Models authentication/group's AuthenticatedGroupAdder. */
   #withGroup(found: User): User {
-    if (found.groups.includes(AUTHENTICATED)) return found;
+    if (!lacksAuthenticatedGroup(found)) return found;
     const known = this.#authenticated.get(found);
     if (known !== undefined) return known;
     const user = { ...found, groups: [...found.groups, AUTHENTICATED] };

@@ -3,7 +3,7 @@ import type { Kind } from '../../../api/kind.ts';
 import type { AuthorizationMode, Authorizer } from '../auth.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
 import { MASTERS } from '../auth.ts';
-import { NodeAuthorizer } from './node.ts';
+import { nodeAuthorizer } from './node.ts';
 import type { Rbac } from './rbac.ts';
 
 export function createAuthorizer(
@@ -18,7 +18,7 @@ export function createAuthorizer(
       case 'AlwaysDeny':
         return { authorize: () => ({ allowed: false, reason: 'Everything is forbidden.' }) };
       case 'Node':
-        return new NodeAuthorizer(cacheOf);
+        return nodeAuthorizer(cacheOf);
       case 'RBAC':
         return rbac;
     }

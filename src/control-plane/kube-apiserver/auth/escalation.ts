@@ -10,7 +10,7 @@ import type {
 import { CLUSTER_ROLE, ROLE } from '../../../api/kinds/index.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { goList, missingRules, rulesText } from '../../../api/policy-rules.ts';
-import { forbidden, notFound, quote } from '../../../api/status.ts';
+import { forbidden, notFound, quote, type ApiError } from '../../../api/status.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import type { User } from '../auth.ts';
 import { MASTERS } from '../auth.ts';
@@ -28,17 +28,20 @@ const EVERYTHING: readonly PolicyRule[] = [
 /** Roles: the user needs all permissions of the role, or the verb `escalate`. */
 export const roleRules: Rules = {
   ...DEFAULT_RULES,
-  authorize(server, resource, user, object, old) {
+  authorize(server, resource, ctx, object, old) {
+    const { user } = ctx;
     const { namespace = '' } = object.metadata;
     if (isAbove(user) || isOnlyCollected(object, old)) return;
-    if (may(server, user, 'escalate', resource.kind.plural, namespace, object.metadata.name)) return;
+    // The URL of a POST has no name, so `escalate` for one named role doesn't allow it.
+    const name = 'info' in ctx ? ctx.info.name : '';
+    if (may(server, user, 'escalate', resource.kind.plural, namespace, name)) return;
     confirm(server, resource, user, object, asRole(object).rules ?? []);
     if (!isAggregated(object) && !isAggregated(old)) return;
     if (missingRules(server.rbac.rulesFor(user, namespace).rules, EVERYTHING).length > 0)
       throw forbidden(
         resource.kind,
         object.metadata.name,
-        'must have cluster-admin privileges to use an aggregationRule',
+        'must have cluster-admin privileges to use the aggregationRule',
       );
   },
 };
@@ -46,13 +49,13 @@ export const roleRules: Rules = {
 /** Bindings: the user needs all permissions of the role, or the verb `bind`. */
 export const roleBindingRules: Rules = {
   ...DEFAULT_RULES,
-  authorize(server, resource, user, object, old) {
+  authorize(server, resource, { user }, object, old) {
     const { namespace = '' } = object.metadata;
     if (isAbove(user) || isOnlyCollected(object, old)) return;
     const { roleRef } = asBinding(object);
     const plural = { ClusterRole: 'clusterroles', Role: 'roles' }[roleRef.kind];
     if (plural !== undefined && may(server, user, 'bind', plural, namespace, roleRef.name)) return;
-    confirm(server, resource, user, object, rulesOfRole(server, roleRef, namespace));
+    confirm(server, resource, user, object, rulesOfRole(server, resource, roleRef, namespace));
   },
 };
 
@@ -87,7 +90,8 @@ function confirm(
   const own = server.rbac.rulesFor(user, namespace);
   const missing = missingRules(own.rules, rules);
   if (missing.length === 0) return;
-  const why = own.errors.length === 0 ? '' : `; resolution errors: [${own.errors.join(', ')}]`;
+  const errors = own.missing.map((role) => missingRole(resource, role).message);
+  const why = errors.length === 0 ? '' : `; resolution errors: [${errors.join(' ')}]`;
   throw forbidden(
     resource.kind,
     name,
@@ -95,10 +99,18 @@ function confirm(
   );
 }
 
-function rulesOfRole(server: Server, { kind, name }: RoleRef, namespace: string): readonly PolicyRule[] {
-  const role = kind === 'Role' ? ROLE : CLUSTER_ROLE;
-  const found = server.storage(role).cache.get(keyOf(role, namespace, name));
-  if (found === undefined) throw notFound(role, name);
+/** Upstream's storage names the resource of the request, even if a role is what's missing. */
+const missingRole = (requested: ServedResource, role: RoleRef): ApiError => notFound(requested.kind, role.name);
+
+function rulesOfRole(
+  server: Server,
+  resource: ServedResource,
+  roleRef: RoleRef,
+  namespace: string,
+): readonly PolicyRule[] {
+  const role = roleRef.kind === 'Role' ? ROLE : CLUSTER_ROLE;
+  const found = server.storage(role).cache.get(keyOf(role, namespace, roleRef.name));
+  if (found === undefined) throw missingRole(resource, roleRef);
   return asRole(found).rules ?? [];
 }
 

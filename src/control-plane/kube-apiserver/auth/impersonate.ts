@@ -1,8 +1,18 @@
 // Models apiserver/pkg/endpoints/filters/impersonation.
 import { unescapeUrl } from '../../../lib/url.ts';
-import type { ApiError } from '../../../api/status.ts';
+import { headerValues } from '../../../lib/repeated-headers.ts';
+import { dns1123Label, dns1123Subdomain } from '../../../api/names.ts';
+import { badRequest, type ApiError } from '../../../api/status.ts';
 import type { Attributes, User } from '../auth.ts';
-import { ANONYMOUS, AUTHENTICATED, forbiddenByAuthorizer, MASTERS, nodeOfUser } from '../auth.ts';
+import {
+  ANONYMOUS,
+  AUTHENTICATED,
+  forbiddenByAuthorizer,
+  lacksAuthenticatedGroup,
+  MASTERS,
+  nodeOfUser,
+  UNAUTHENTICATED,
+} from '../auth.ts';
 import { accountUser } from './service-account-tokens.ts';
 import { hasFeature } from '../../../api/features.ts';
 import type { Server } from '../server.ts';
@@ -12,36 +22,32 @@ type Headers = Readonly<Record<string, string>>;
 const AUTHENTICATION = 'authentication.k8s.io';
 const EXTRA = 'impersonate-extra-';
 
-/** The request impersonates groups or extra fields without a user. */
-export class NobodyToBe extends Error {}
-
 /** Returns the impersonated user, or undefined if the request names none. Throws ApiError if the user may not do this. */
 export function impersonated(server: Server, user: User, headers: Headers, request: Attributes): User | undefined {
   if (!Object.keys(headers).some((header) => header.startsWith('impersonate-'))) return undefined;
   const name = headers['impersonate-user'] ?? '';
-  const groups = listOf(headers['impersonate-group']);
+  const groups = headerValues(headers['impersonate-group']);
   const uid = headers['impersonate-uid'] ?? '';
   const extra = extraOf(headers);
   if (name === '') {
     if (groups.length === 0 && uid === '' && extra.length === 0) return undefined;
-    throw new NobodyToBe(asked(groups, extra, uid));
+    throw badRequest(asked(groups, extra, uid));
   }
-  const account = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name);
-  const [, namespace = '', accountName = ''] = account ?? [];
-  const identity =
-    account === null
-      ? attributesOf('', 'users', name)
-      : { ...attributesOf('', 'serviceaccounts', accountName), namespace };
+  const [, namespace = '', accountName = ''] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(name) ?? [];
+  const isAccount = dns1123Label(namespace).length === 0 && dns1123Subdomain(accountName).length === 0;
+  const identity = isAccount
+    ? { ...attributesOf('', 'serviceaccounts', accountName), namespace }
+    : attributesOf('', 'users', name);
   const details = [
     ...groups.map((group) => attributesOf('', 'groups', group)),
-    ...(uid === '' ? [] : [attributesOf(AUTHENTICATION, 'uids', uid)]),
     ...extra.flatMap(([key, values]) =>
       values.map((value) => ({ ...attributesOf(AUTHENTICATION, 'userextras', value), subresource: key })),
     ),
+    ...(uid === '' ? [] : [attributesOf(AUTHENTICATION, 'uids', uid)]),
   ];
   const wanted = {
     name,
-    groups: completed(name, groups, account === null ? [] : accountUser(namespace, accountName).groups),
+    groups: completed(name, groups, isAccount ? accountUser(namespace, accountName).groups : []),
     ...(uid === '' ? {} : { uid }),
     ...(extra.length === 0 ? {} : { extra: Object.fromEntries(extra) }),
   };
@@ -107,19 +113,12 @@ function attributesOf(group: string, resource: string, name: string): Attributes
 /** Adds the default groups of this kind of user, unless the request names others. */
 function completed(name: string, groups: readonly string[], own: readonly string[]): string[] {
   const base = groups.length === 0 ? [...own] : [...groups];
-  const everybody = name === ANONYMOUS.name ? 'system:unauthenticated' : AUTHENTICATED;
-  return base.includes(everybody) ? base : [...base, everybody];
-}
-
-function listOf(text: string | undefined): string[] {
-  return (text ?? '')
-    .split(',')
-    .map((part) => part.trim())
-    .filter((part) => part !== '');
+  if (name === ANONYMOUS.name) return base.includes(UNAUTHENTICATED) ? base : [...base, UNAUTHENTICATED];
+  return lacksAuthenticatedGroup({ name, groups: base }) ? [...base, AUTHENTICATED] : base;
 }
 
 function extraOf(headers: Headers): [string, string[]][] {
   return Object.entries(headers)
     .filter(([name]) => name.startsWith(EXTRA))
-    .map(([name, value]) => [unescapeUrl(name.slice(EXTRA.length)), listOf(value)]);
+    .map(([name, value]) => [unescapeUrl(name.slice(EXTRA.length)), headerValues(value)]);
 }

@@ -1,5 +1,12 @@
 // Models plugin/pkg/auth/authorizer/rbac and pkg/registry/rbac/validation/rule.go.
-import type { ClusterRoleBinding, KubeObject, PolicyRule, RoleBinding, Subject } from '../../../api/types.gen.ts';
+import type {
+  ClusterRoleBinding,
+  KubeObject,
+  PolicyRule,
+  RoleBinding,
+  RoleRef,
+  Subject,
+} from '../../../api/types.gen.ts';
 import type { Kind } from '../../../api/kind.ts';
 import type { Attributes, Authorizer, User, AccessDecision } from '../auth.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
@@ -9,8 +16,8 @@ import { quote } from '../../../api/status.ts';
 
 export interface Rules {
   readonly rules: readonly PolicyRule[];
-  /** Missing roles that bindings refer to. */
-  readonly errors: readonly string[];
+  /** Roles that bindings refer to, but that don't exist. */
+  readonly missing: readonly RoleRef[];
 }
 
 interface Known {
@@ -19,7 +26,11 @@ interface Known {
 }
 
 const KNOWN_LIMIT = 1000;
-const NO_RULES: Rules = { rules: [], errors: [] };
+const NO_RULES: Rules = { rules: [], missing: [] };
+
+/** The error of client-go's lister, which names the resource in the singular. */
+export const roleNotFound = ({ kind, name }: RoleRef): string =>
+  `${kind.toLowerCase()}.rbac.authorization.k8s.io ${quote(name)} not found`;
 
 /** Authorizes users by their bound roles. It reads them from the watch caches and keeps the result until one changes. */
 export class Rbac implements Authorizer {
@@ -35,7 +46,7 @@ export class Rbac implements Authorizer {
     const { cluster, local } = this.#rulesOf(user, attributes.namespace);
     for (const rule of cluster.rules) if (allows(rule, attributes)) return { allowed: true };
     for (const rule of local.rules) if (allows(rule, attributes)) return { allowed: true };
-    const errors = [...cluster.errors, ...local.errors];
+    const errors = [...cluster.missing, ...local.missing].map(roleNotFound);
     if (errors.length === 0) return { allowed: false };
     return { allowed: false, reason: `RBAC: ${errors.length === 1 ? (errors[0] ?? '') : `[${errors.join(', ')}]`}` };
   }
@@ -63,7 +74,7 @@ export class Rbac implements Authorizer {
   /** All rules of the user in the namespace. */
   rulesFor(user: User, namespace: string): Rules {
     const { cluster, local } = this.#rulesOf(user, namespace);
-    return { rules: [...cluster.rules, ...local.rules], errors: [...cluster.errors, ...local.errors] };
+    return { rules: [...cluster.rules, ...local.rules], missing: [...cluster.missing, ...local.missing] };
   }
 
   #rulesOf(user: User, namespace: string): { readonly cluster: Rules; readonly local: Rules } {
@@ -92,17 +103,16 @@ export class Rbac implements Authorizer {
 
   #bound(user: User, kind: Kind, namespace: string): Rules {
     const rules: PolicyRule[] = [];
-    const errors: string[] = [];
+    const missing: RoleRef[] = [];
     for (const [, object] of this.#cacheOf(kind).range(prefixOf(kind, namespace))) {
       const { roleRef, subjects = [] } = asBinding(object);
       if (!subjects.some((subject) => isSubject(user, subject, namespace))) continue;
       const role = roleRef.kind === 'Role' ? ROLE : CLUSTER_ROLE;
       const found = this.#cacheOf(role).get(keyOf(role, namespace, roleRef.name));
-      if (found === undefined)
-        errors.push(`${roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io ${quote(roleRef.name)} not found`);
+      if (found === undefined) missing.push(roleRef);
       else rules.push(...(asRole(found).rules ?? []));
     }
-    return { rules, errors };
+    return { rules, missing };
   }
 }
 
@@ -117,9 +127,9 @@ export function asRole(object: KubeObject): KubeObject & { readonly rules?: read
 function isSubject(user: User, { kind, name, namespace = '' }: Subject, bindingNamespace: string): boolean {
   switch (kind) {
     case 'User':
-      return name === '*' || user.name === name;
+      return user.name === name;
     case 'Group':
-      return name === '*' || user.groups.includes(name);
+      return user.groups.includes(name);
     case 'ServiceAccount': {
       const of = namespace === '' ? bindingNamespace : namespace;
       return of !== '' && user.name === `system:serviceaccount:${of}:${name}`;

@@ -59,7 +59,7 @@ export function customResource(
     rules: {
       ...DEFAULT_RULES,
       unconditionalUpdate: false,
-      authorize(_server, _resource, _user, object, old) {
+      authorize(_server, _resource, _ctx, object, old) {
         if (old === undefined && isConditionTrue(latest().status?.conditions, 'Terminating'))
           throw forbidden(
             kind,

@@ -11,6 +11,7 @@ import { alreadyExists, ApiError, badRequest, plainError } from '../../../api/st
 import { warningsFor } from '../../../api/warnings.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { admit, checkAdmission } from '../admission/admission.ts';
+import { authorizeCreation } from '../auth/create-on-update.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { writeOptions } from '../request-options.ts';
 import { withMetadata } from '../storage/objects.ts';
@@ -77,7 +78,7 @@ export async function createObject(
       identity.release();
       identity = new Identity(server, resource, admitted.metadata, dryRun);
     }
-    resource.rules.authorize?.(server, resource, ctx.user, admitted);
+    resource.rules.authorize?.(server, resource, ctx, admitted);
     for (let isFirst = true; ; isFirst = false) {
       const named = withMetadata(admitted, { ...identity.choose(), creationTimestamp: now });
       const stored = await createNamed(server, resource, named, managedFields, attributes, identity, isFirst);
@@ -120,6 +121,7 @@ async function createNamed(
   try {
     if (isFirst) {
       for (const text of warningsFor(kind, complete, true, server.release)) attributes.warnings.push(text);
+      authorizeCreation(server, attributes);
       await checkAdmission(server, { ...attributes, name: complete.metadata.name }, complete, undefined);
     }
     const tracked = managedFields.length === 0 ? complete : withMetadata(complete, { managedFields });

@@ -1,6 +1,8 @@
 // Answers reviews about identity and permissions. Models pkg/registry/authentication and pkg/registry/authorization.
 import type { Kind } from '../../../api/kind.ts';
+import type { FieldSelector } from '../../../api/field-selector.ts';
 import type {
+  FieldSelectorAttributes,
   KubeObject,
   LocalSubjectAccessReview,
   NonResourceAttributes,
@@ -28,10 +30,13 @@ import {
 import { trackUpdate } from '../../../api/managed-fields/managers.ts';
 import { badRequest, failure, invalid, noSuchPath, unknownMethod, type ApiError } from '../../../api/status.ts';
 import { formatTime } from '../../../lib/time.ts';
+import { nodeRestriction, requireNodeName } from '../admission/node-restriction.ts';
+import { roleNotFound } from '../auth/rbac.ts';
 import { accountOfToken } from '../auth/service-account-tokens.ts';
-import { AUTHENTICATED } from '../auth.ts';
+import { AUTHENTICATED, MASTERS, nodeOfKubelet } from '../auth.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { MEDIA_TYPES, parseAccept } from '../negotiate.ts';
+import { tryFieldSelector } from '../request-info.ts';
 import { writeOptions } from '../request-options.ts';
 import { respondObject } from '../respond.ts';
 import { withMetadata } from '../storage/objects.ts';
@@ -63,6 +68,7 @@ export function handleReview(server: Server, ctx: RequestContext, kind: Kind): v
   if (accept !== undefined && parseAccept(accept).every(({ parameters }) => parameters.has('as'))) throw onlyObjects();
   const { fieldValidation } = writeOptions('CreateOptions', ctx.query);
   const review = decodeRequestBody(ctx, kind, fieldValidation);
+  if (server.admission.includes(nodeRestriction)) requireNodeName(ctx.user, kind, 'Unknown');
   const now = formatTime(server.env.now());
   const answer = ANSWERS.get(kind)?.(server, ctx, review) ?? review;
   if (kind === SELF_SUBJECT_REVIEW) {
@@ -169,18 +175,31 @@ function checked(kind: Kind, { resourceAttributes, nonResourceAttributes }: Acce
     subresource,
     namespace,
     name,
+    fieldSelector: selectorOf(resourceAttributes?.fieldSelector),
   };
 }
 
+/** A field selector can only compare with one value, so other requirements are ignored. */
+function selectorOf({ rawSelector = '', requirements = [] }: FieldSelectorAttributes = {}): FieldSelector {
+  if (requirements.length === 0) return tryFieldSelector(rawSelector) ?? [];
+  return requirements.flatMap(({ key: field, operator, values: [value, ...more] = [] }) =>
+    operator === 'In' && value !== undefined && more.length === 0 ? [{ field, operator: '=', value }] : [],
+  );
+}
+
 function decide(server: Server, user: User, attributes: Attributes): SubjectAccessReviewStatus {
-  const { allowed, reason } = server.authorizer.authorize(user, attributes);
-  return { allowed, ...(reason === undefined ? {} : { reason }) };
+  const { allowed, reason = '' } = server.authorizer.authorize(user, attributes);
+  const explanation = allowed && !user.groups.includes(MASTERS) ? server.rbac.reasonFor(user, attributes) : reason;
+  return { allowed, ...(explanation === '' ? {} : { reason: explanation }) };
 }
 
 function selfRules(server: Server, { user }: RequestContext, review: KubeObject): KubeObject {
   const namespace = (review as SelfSubjectRulesReview).spec?.namespace ?? '';
   if (namespace === '') throw badRequest('no namespace on request');
-  const { rules, errors } = server.rbac.rulesFor(user, namespace);
+  const { rules, missing } = server.rbac.rulesFor(user, namespace);
+  const missingRoles = missing.map(roleNotFound);
+  const isKubelet = server.options.authorizationModes.includes('Node') && nodeOfKubelet(user) !== undefined;
+  const errors = isKubelet ? ['node authorizer does not support user rule resolution', ...missingRoles] : missingRoles;
   const isUrl = ({ nonResourceURLs = [] }: PolicyRule): boolean => nonResourceURLs.length > 0;
   return withStatus(review, {
     resourceRules: rules
@@ -192,8 +211,8 @@ function selfRules(server: Server, { user }: RequestContext, review: KubeObject)
         ...(resourceNames === undefined ? {} : { resourceNames }),
       })),
     nonResourceRules: rules.filter(isUrl).map(({ verbs, nonResourceURLs = [] }) => ({ verbs, nonResourceURLs })),
-    incomplete: errors.length > 0,
-    ...(errors.length === 0 ? {} : { evaluationError: errors.join(', ') }),
+    incomplete: isKubelet,
+    ...(errors.length === 0 ? {} : { evaluationError: errors.length === 1 ? errors[0] : `[${errors.join(', ')}]` }),
   });
 }
 

@@ -19,6 +19,7 @@ import { ApiError, badRequest, conflict, invalid, notFound } from '../../../api/
 import { warningsFor } from '../../../api/warnings.ts';
 import { formatTime } from '../../../lib/time.ts';
 import { admit, checkAdmission } from '../admission/admission.ts';
+import { authorizeCreation } from '../auth/create-on-update.ts';
 import { decodeRequestBody } from '../decode.ts';
 import { writeOptions } from '../request-options.ts';
 import { preconditionFailed } from '../storage/errors.ts';
@@ -233,6 +234,7 @@ class Update {
     this.reservation = await this.#resource.rules.reserveForCreate?.(this.#server, prepared, this.#plan.dryRun);
     const complete = this.reservation?.object ?? prepared;
     this.#warn(complete);
+    authorizeCreation(this.#server, attributes);
     await checkAdmission(this.#server, attributes, complete, undefined);
     return this.#toStored(withManagedFields(complete, managedFields));
   }
@@ -250,7 +252,7 @@ class Update {
   }
 
   #authorize(next: KubeObject, current: KubeObject | undefined): void {
-    this.#resource.rules.authorize?.(this.#server, this.#resource, this.#ctx.user, next, current);
+    this.#resource.rules.authorize?.(this.#server, this.#resource, this.#ctx, next, current);
   }
 
   async #authorizeClaimStatus(next: KubeObject, current: KubeObject): Promise<void> {

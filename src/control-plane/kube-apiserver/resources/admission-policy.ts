@@ -25,7 +25,7 @@ export function paramResourceOf(server: Server, wanted: ParamKind = {}): ServedR
 export const policyRules: Rules = {
   ...DEFAULT_RULES,
   unconditionalUpdate: false,
-  authorize(server, { kind }, user, object, old) {
+  authorize(server, { kind }, { user }, object, old) {
     const references = referencesOf(object);
     const { paramRef, policyName = '' } = references;
     if ((references.paramKind ?? paramRef) === undefined || deepEqual(references, referencesOf(old))) return;

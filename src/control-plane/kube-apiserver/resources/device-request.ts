@@ -12,7 +12,7 @@ const LABEL = 'resource.kubernetes.io/admin-access';
 export const deviceRequestRules: Rules = {
   ...DEFAULT_RULES,
   returnsDeleted: true,
-  authorize(server, resource, _user, object, old) {
+  authorize(server, resource, _ctx, object, old) {
     const index = requestsOf(object).findIndex(({ exactly }) => exactly?.adminAccess === true);
     if (old !== undefined || index < 0) return;
     const { name, namespace = '' } = object.metadata;
