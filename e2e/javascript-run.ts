@@ -48,6 +48,8 @@ export async function runJavaScript(): Promise<Recording> {
     "kubectl logs probe; clear; kubectl logs probe | grep -oE 'stack overflow [0-9]+|GMT.[0-9]+|limit of [0-9]+ steps'",
     'echo $(kubectl get deployment blog -o name; kubectl exec limited -- grep nr_thr /sys/fs/cgroup/cpu.stat)',
     "echo $(helm get manifest dice | grep -o 'BEGIN CERT'; grep -o 'nested template calls' loop.txt)",
+    // A worker loads MD5 on demand, after it has banned the Math.sin that the library calls.
+    'printf abc | md5sum',
   ];
   const text = JSON.stringify({ session: 1, kind: 'line', text: lines.join('; ') });
   const { at } = await session.input({ kind: 'text', process: 'laptop/terminal', text });
@@ -59,4 +61,4 @@ export async function runJavaScript(): Promise<Recording> {
 
 /** The terminal's text after `runJavaScript`. */
 export const RAN =
-  /stack overflow \d{3}.*GMT\+0000.*limit of \d+ steps.*deployment\.apps\/blog\snr_throttled\s[1-9].*BEGIN\sCERT\snested\stemplate\scalls/s;
+  /stack overflow \d{3}.*GMT\+0000.*limit of \d+ steps.*deployment\.apps\/blog\snr_throttled\s[1-9].*BEGIN\sCERT\snested\stemplate\scalls.*900150983cd24fb0/s;

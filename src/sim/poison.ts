@@ -1,3 +1,5 @@
+import { md5 } from '@noble/hashes/legacy.js';
+
 /**
  * Globals whose results differ between runs, engines or machines. Workers replace them, so that any use fails instead of breaking replay.
  */
@@ -54,6 +56,8 @@ const METHODS: readonly (readonly [object, string])[] = [
 
 /** Call it after all permitted uses have captured their globals. */
 export function poisonGlobals(): void {
+  // noble computes MD5's constants with Math.sin when it loads, so it has to load first. It keeps 32 bits, on which all engines agree.
+  md5.create();
   for (const name of FUNCTIONS) replace(globalThis, name, banned(name));
   for (const name of MATH) replace(Math, name, banned(`Math.${name}`));
   for (const [owner, name] of METHODS) replace(owner, name, banned(name));

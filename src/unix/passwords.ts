@@ -1,7 +1,6 @@
 // Passwords as Apache's htpasswd writes them.
-import { sha1 } from '@noble/hashes/legacy.js';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { encodeBase64 } from '../lib/base64.ts';
-import { md5 } from '../lib/md5.ts';
 import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
 const LETTERS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';

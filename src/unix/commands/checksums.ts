@@ -1,5 +1,4 @@
-import { sha1 } from '@noble/hashes/legacy.js';
-import { Md5 } from '../../lib/md5.ts';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { textToBytes } from '../../lib/byte-text.ts';
@@ -34,6 +33,6 @@ const checksum =
     return wrong > 0 ? 1 : code;
   };
 
-export const md5sum = checksum({ create: () => new Md5() });
+export const md5sum = checksum(md5);
 export const sha1sum = checksum(sha1);
 export const sha256sum = checksum(sha256);

@@ -1,7 +1,7 @@
 import { checkLength } from '../../../lib/limits.ts';
 import type { Match, Regexp } from '../../../lib/regexp.ts';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { md5 } from '../../../lib/md5.ts';
+import { md5 } from '@noble/hashes/legacy.js';
 import { anchored, type Labels } from './labels.ts';
 
 /** A step of `relabel_configs`. */

@@ -1,5 +1,5 @@
 // Which endpoint a session keeps. Models lua/balancer/{sticky,chash}.lua.
-import { md5 } from '../../../lib/md5.ts';
+import { md5 } from '@noble/hashes/legacy.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { formatHttpDate } from '../../../lib/time.ts';
 import { SECOND, type Env } from '../../../sim/env.ts';

@@ -1,7 +1,7 @@
 // The API gateway Kong. Its ingress controller, a file or the admin API configures it.
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../../../lib/json.ts';
-import { md5 } from '../../../lib/md5.ts';
+import { md5 } from '@noble/hashes/legacy.js';
 import { parseNewerYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { formatHttpDate } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';

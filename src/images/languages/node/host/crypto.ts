@@ -1,11 +1,10 @@
 import { cbc, ctr, gcm } from '@noble/ciphers/aes.js';
-import { sha1 } from '@noble/hashes/legacy.js';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { scrypt } from '@noble/hashes/scrypt.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { hexToBytes, type CHash } from '@noble/hashes/utils.js';
 import { encodeBase64 } from '../../../../lib/base64.ts';
-import { md5 } from '../../../../lib/md5.ts';
 import type { CryptoCalls } from '../protocol-crypto.ts';
 import { encode } from './encodings.ts';
 import { GuestError, type NodeProcess } from './process.ts';
