@@ -14,7 +14,7 @@ import type { Task } from '../../unix/task.ts';
 import { asAdmin, KUBERNETES, KubeadmError, readConfiguration, type Call, type KubeadmCommand } from './call.ts';
 import { parseClusterConfiguration } from './config-file.ts';
 import { issue } from './issue.ts';
-import { shortDuration } from './short-duration.ts';
+import { shortHumanDuration } from '../../lib/duration.ts';
 import { table } from './table.ts';
 
 interface Certificate {
@@ -173,7 +173,7 @@ function expirations(task: Task): string {
     const text = read(task, pathOf(file))?.certificate;
     if (text === undefined) return [`!MISSING! ${name}`, '', '', ...more.map(() => ''), ''.padEnd(8)];
     const { notAfter } = parseCertificate(text);
-    return [name, dateText(notAfter), shortDuration(notAfter - task.env.now()), ...more, 'no'.padEnd(8)];
+    return [name, dateText(notAfter), shortHumanDuration(notAfter - task.env.now()), ...more, 'no'.padEnd(8)];
   };
   const ends = ['EXPIRES', 'RESIDUAL TIME'];
   const certificates = CERTIFICATES.map(({ name, file, authority }) => row(name, file, [authority.name]));

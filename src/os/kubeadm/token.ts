@@ -8,7 +8,7 @@ import { Tabwriter } from '../../cli/text/tabwriter.ts';
 import { unless } from './api.ts';
 import { adminConfig, asAdmin, durationOf, KubeadmError, wrap, type Call, type KubeadmCommand } from './call.ts';
 import { publicKeyPin } from './discovery.ts';
-import { shortDuration } from './short-duration.ts';
+import { shortHumanDuration } from '../../lib/duration.ts';
 
 const ID = '[a-z0-9]{6}';
 const TOKEN = new RegExp(`^(${ID})\\.([a-z0-9]{16})$`);
@@ -89,7 +89,7 @@ async function list(call: Call): Promise<void> {
     .map(bootstrapTokenIn)
     .map(({ id, secret, description, expires, usages, groups }) => [
       `${id}.${secret}`,
-      expires === undefined ? '<forever>' : shortDuration(expires - task.env.now()),
+      expires === undefined ? '<forever>' : shortHumanDuration(expires - task.env.now()),
       expires === undefined ? '<never>' : formatTime(expires),
       words(usages),
       description === '' ? '<none>' : description,

@@ -1,8 +1,6 @@
-// class.html uses this file. `download` of modal.tsx would bring the page's styles along.
-
-/** Saves a text as a file on the user's computer. */
-export function saveFile(name: string, text: string): void {
-  const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
+/** Saves a text or bytes as a file on the user's computer. */
+export function download(name: string, content: BlobPart, type: string): void {
+  const href = URL.createObjectURL(new Blob([content], { type }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   URL.revokeObjectURL(href);
 }
@@ -11,7 +9,7 @@ export function saveFile(name: string, text: string): void {
 export function saveRun(savedAt: number, recording: unknown): void {
   // Swedish dates sort well: 2026-01-31 14:05:09.
   const time = new Date(savedAt).toLocaleString('sv').replace(/\D/g, '-');
-  saveFile(`run-${time}.kubarium.json`, JSON.stringify(recording));
+  download(`run-${time}.kubarium.json`, JSON.stringify(recording), 'application/json');
 }
 
 export const timeOf = (savedAt: number): string =>

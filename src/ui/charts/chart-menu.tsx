@@ -10,7 +10,7 @@ import { nameIn } from '../../observe/store/stored.ts';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import type { Command } from '../commands/registry.ts';
 import type { PlacedFlag } from '../timeline/timeline-flags.ts';
-import { download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
 import css from './charts.module.css';
 import { paint } from './plot.tsx';
 

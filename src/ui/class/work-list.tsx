@@ -1,7 +1,7 @@
 // The browser keeps a student's work under the teacher's address, which ends with the class. So this code loads with the page, and not later.
 import { useEffect, useState, type ReactNode } from 'react';
 import { isObject } from '../../lib/json.ts';
-import { saveFile, saveRun, timeOf } from '../base/save-file.ts';
+import { download, saveRun, timeOf } from '../base/save-file.ts';
 import { readDraft } from '../lessons/draft.ts';
 import { progressText, useProgress } from '../saved-work/progress.ts';
 import { readStoredRuns } from '../session/run-database.ts';
@@ -67,13 +67,13 @@ export function WorkList({ runs, hasEnded, otherwise }: WorkListProps): ReactNod
           <li>
             <Download
               label="Download my progress"
-              save={() => saveFile('kubarium-progress.json', progressText(lessons))}
+              save={() => download('kubarium-progress.json', progressText(lessons), 'application/json')}
             />
           </li>
         )}
         {draft !== undefined && (
           <li>
-            <Download label="Download my lesson" save={() => saveFile('lesson.md', draft)} />
+            <Download label="Download my lesson" save={() => download('lesson.md', draft, 'text/markdown')} />
           </li>
         )}
         {runs}

@@ -3,7 +3,7 @@ import { markdownOf } from '../../drill/report/markdown.ts';
 import type { DrillResult } from '../../drill/result.ts';
 import { copyText } from '../base/copy-text.ts';
 import { Logo } from '../base/icons.tsx';
-import { saveFile } from '../base/save-file.ts';
+import { download } from '../base/save-file.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import { ChooseManifests } from './choose-manifests.tsx';
@@ -111,7 +111,7 @@ function CopyReport({ result }: { readonly result: DrillResult }): ReactNode {
     copyText(text).then(
       () => say('Copied.'),
       () => {
-        saveFile('drill.md', text);
+        download('drill.md', text, 'text/markdown');
         say('Saved as drill.md.');
       },
     );

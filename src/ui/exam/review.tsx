@@ -7,7 +7,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import { dated } from '../homework/student-work.ts';
 import { slugOf } from '../homework/titles.ts';
 import { reportUnexpected } from '../session/problems.ts';
-import { download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
 import { PlatformStatus, usePlatformOf } from '../homework/platform-status.tsx';
 import {
   examOf,

@@ -8,7 +8,8 @@ import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { MAX_RECORDING_MB, openShared } from '../share/open-shared.ts';
-import { closeDialog, download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { closeDialog } from '../widgets/modal.tsx';
 import { installCommand } from './install-command.ts';
 
 export { downloadFiles, ownFiles } from '../saved-work/saved-work.tsx';

@@ -2,7 +2,8 @@ import { useState, type ReactNode } from 'react';
 import { usePage, useRun, useRunState } from '../session/use-run.ts';
 import type { GatewayLinkState, OpenGateway } from '../session/gateway.ts';
 import css from '../widgets/app.module.css';
-import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 
 /** Shows how kubectl, helm and client libraries outside the page reach the cluster in it. */
 export function GatewayDialog(): ReactNode {

@@ -25,7 +25,7 @@ import { PlatformCard } from '../homework/platform-status.tsx';
 import css from '../widgets/keeping.module.css';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
-import { download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
 import { useBookmark } from '../saved-work/bookmark.ts';
 import { OfflineCard } from '../saved-work/offline-choice.tsx';
 import { keepForOffline, useOffline } from '../saved-work/offline.ts';

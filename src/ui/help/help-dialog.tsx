@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import LICENSE from '/LICENSE?raw';
 import appCss from '../widgets/app.module.css';
-import { closeDialog, download, Modal } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { closeDialog, Modal } from '../widgets/modal.tsx';
 import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import { useRun } from '../session/use-run.ts';
 import { singleFile } from '../base/single-file.ts';

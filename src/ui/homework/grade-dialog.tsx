@@ -5,7 +5,8 @@ import { acceptProvisional, hasProvisional, WHY_PROVISIONAL, type Report } from 
 import type { Picked } from '../files/user-files.ts';
 import { useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
-import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 import { GradeTable } from './grade-table.tsx';
 import { GradebookPanel } from './gradebook-panel.tsx';
 import css from './grades.module.css';

@@ -3,7 +3,7 @@ import { HomeworkError } from '../../course/homework/fields.ts';
 import { ColumnError, fillGradebook, gradedName, LISTS, type FilledGradebook } from '../../course/homework/lms/fill.ts';
 import type { Report } from '../../course/homework/report.ts';
 import app from '../widgets/app.module.css';
-import { download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
 import css from './grades.module.css';
 import type { GradebookFile } from './grades-store.ts';
 import { setGradebook } from './grading.ts';

@@ -3,7 +3,8 @@ import { EXAM_MINUTES, EXAM_NAMES, type ExamName } from '../../course/exam/curri
 import type { ViewState } from '../stores/view-store.ts';
 import app from '../widgets/app.module.css';
 import { Icon } from '../base/icons.tsx';
-import { closeDialog, complain, download, Modal } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 import { DELETION, usePersistence } from '../saved-work/persistence.tsx';
 import { takeProgress } from '../files/user-files.ts';
 import { usePage, useRun } from '../session/use-run.ts';

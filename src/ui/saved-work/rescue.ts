@@ -1,5 +1,5 @@
 import type { Page } from '../session/page.ts';
-import { download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
 
 /** The page loads this module at startup, so saving still works when the server no longer has our chunks. */
 const load = () => import('../session/autosave.ts');

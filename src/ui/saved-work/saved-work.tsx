@@ -9,8 +9,7 @@ import { messageOf } from '../session/messages.ts';
 import { parseSavedRun, type SavedRun } from '../session/saved-run.ts';
 import { listSavedRuns, unsaved, useWrites } from '../session/saved-runs.ts';
 import type { EarlierWork } from '../session/work.ts';
-import { download } from '../widgets/modal.tsx';
-import { saveRun, timeOf } from '../base/save-file.ts';
+import { download, saveRun, timeOf } from '../base/save-file.ts';
 
 export interface SavedRuns {
   /** The newest run comes first. Undefined: the page still reads them. */

@@ -3,7 +3,8 @@ import { SINGLE_FILE, withContents, type Contents } from '../../lib/carried-cont
 import { singleFile } from '../base/single-file.ts';
 import { useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
-import { complain, download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { complain } from '../widgets/modal.tsx';
 
 /** The whole of Kubarium as one HTML file without contents. */
 export async function loadSingleFile(): Promise<string> {

@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
-import { complain, download } from '../widgets/modal.tsx';
+import { download } from '../base/save-file.ts';
+import { complain } from '../widgets/modal.tsx';
 import { EMBED_VIEWS, isEmbedView, type EmbedView } from './embed-views.ts';
 import { useRun } from '../session/use-run.ts';
 import { singleFile } from '../base/single-file.ts';

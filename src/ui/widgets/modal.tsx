@@ -30,12 +30,3 @@ export function closeDialog(run: Run): void {
 export function complain(run: Run, error: unknown): void {
   run.view.getState().set({ toast: { text: messageOf(error), bad: true } });
 }
-
-/** Saves a text or bytes as a file on the person's computer. */
-export function download(name: string, content: BlobPart, type: string): void {
-  const anchor = document.createElement('a');
-  anchor.href = URL.createObjectURL(new Blob([content], { type }));
-  anchor.download = name;
-  anchor.click();
-  URL.revokeObjectURL(anchor.href);
-}

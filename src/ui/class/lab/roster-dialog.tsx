@@ -4,7 +4,7 @@ import { commonestError, ranked, reasonsOf, STATUSES, statusOf, stepCounts } fro
 import { counted } from '../../../observe/selectors/words.ts';
 import css from '../class.module.css';
 import { Dialog } from '../../widgets/dialog.tsx';
-import { download } from '../../widgets/modal.tsx';
+import { download } from '../../base/save-file.ts';
 import { toggleNames, useTeacher, type TeacherLink } from '../teacher-link.ts';
 import { ClassPredictions } from './class-predictions.tsx';
 import { COPY_ADDRESS } from './copy-bar.tsx';

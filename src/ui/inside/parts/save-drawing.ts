@@ -1,6 +1,6 @@
 // Slide programs ignore HTML inside an SVG file, so the drawing is traced into plain rectangles, paths and text.
 import { pictureOf } from '../../share/map-picture.ts';
-import { download } from '../../widgets/modal.tsx';
+import { download } from '../../base/save-file.ts';
 
 const PAINT = ['fill', 'stroke', 'stroke-width', 'stroke-dasharray', 'stroke-linecap', 'text-anchor'];
 const FONT = ['font-family', 'font-size', 'font-weight', 'text-decoration'];
