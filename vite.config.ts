@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { readdirSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +13,7 @@ import { nodeGuest } from './scripts/plugins/node-guest.mjs';
 import { singleFile } from './scripts/plugins/single-file.mjs';
 import { portablePreload, workerEntries } from './scripts/plugins/worker-entries.mjs';
 import { LongestFirst } from './scripts/test/longest-first.ts';
-import { selectedTiers, tiersOfFile, titlePattern } from './scripts/test/tiers.ts';
+import { selectedTiers, titlePattern, unitTestFiles } from './scripts/test/tiers.ts';
 import { V8_FLAGS } from './scripts/test/v8-flags.mjs';
 import { UNIT_WORKERS } from './scripts/test/workers.ts';
 import { GatewayNames } from './src/api/protocols/page-gateway.ts';
@@ -27,17 +26,9 @@ const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 /** A folder with bundles of all tests, which `npm test` makes. */
 const bundles = process.env['TEST_BUNDLES'];
 
-function unitTestFiles(): string[] {
-  return (
-    readdirSync(at('./src'), { recursive: true, encoding: 'utf8' })
-      .map((path) => `src/${path.replaceAll('\\', '/')}`)
-      .filter((path) => tiersOfFile(path).some((tier) => selectedTiers().includes(tier)))
-      // vi.mock can't replace a module inside a bundle, so tests that use it always run from their sources.
-      .map((path) =>
-        bundles === undefined || path.includes('.mocked.') ? path : path.replace(/^src(.*)\.tsx?$/, `${bundles}$1.js`),
-      )
-  );
-}
+/** vi.mock can't replace a module inside a bundle, so tests that use it always run from their sources. */
+const bundleOf = (path: string): string =>
+  bundles === undefined || path.includes('.mocked.') ? path : path.replace(/^src(.*)\.tsx?$/, `${bundles}$1.js`);
 
 /** Tells the service worker (workers/offline.ts) which files the build has. */
 function offlineFiles(): Plugin {
@@ -133,7 +124,7 @@ export default defineConfig({
     },
   },
   test: {
-    include: unitTestFiles(),
+    include: unitTestFiles(selectedTiers()).map(bundleOf),
     testNamePattern: titlePattern('unit', selectedTiers()),
     setupFiles: ['scripts/test/oldest-node.ts'],
     exclude: [],

@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildForNode } from '../bundle.mjs';
 import { root } from '../setup.mjs';
+
+/** This becomes part of a glob, where a backslash would be an escape. */
+const BUNDLES = '.cache/tests';
 
 /** Tests find their data beside their sources. */
 const sourcePlaces = {
@@ -31,8 +34,10 @@ function environmentComment({ isEntry, facadeModuleId }) {
  */
 export async function bundleTests() {
   const src = join(root, 'src');
-  const outDir = join(root, '.cache', 'tests');
-  const tests = readdirSync(src, { recursive: true }).filter((path) => /(?<!\.mocked)\.test\.tsx?$/.test(path));
+  const outDir = join(root, BUNDLES);
+  const tests = readdirSync(src, { recursive: true })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /(?<!\.mocked)\.test\.tsx?$/.test(path));
   const options = {
     ssr: true,
     outDir,
@@ -56,5 +61,5 @@ export async function bundleTests() {
     },
   };
   await buildForNode(options, [sourcePlaces], ['vitest', 'vite', 'typescript', '@kubernetes/client-node']);
-  return relative(root, outDir);
+  return BUNDLES;
 }

@@ -1,7 +1,8 @@
 // A Vitest reporter. It saves the files' durations, and ends the log with the slowest files, the failed files, and each skipped test with its reason.
+// It fails the run if files of the tier are missing from it.
 import { isAllowedSkip, SKIP_REASONS } from '../../src/lib/skips.testing.ts';
 import { saveDurations } from './durations.ts';
-import { selectedTiers, titlePattern } from './tiers.ts';
+import { filesInShard, selectedTiers, titlePattern, unitTestFiles } from './tiers.ts';
 
 const MAX_SLOW_FILES = 10;
 
@@ -11,7 +12,16 @@ const secondsOf = (module) => (module.diagnostic().collectDuration + module.diag
 const reasonOf = (test) => test.result().note ?? SKIP_REASONS.clients;
 
 export default class Summary {
+  onInit(vitest) {
+    this.shard = vitest.config.shard;
+  }
+
   onTestRunEnd(modules) {
+    const expected = filesInShard(unitTestFiles(selectedTiers()).length, this.shard);
+    if (!process.env.TEST_FILES && modules.length < expected) {
+      console.log(`Only ${modules.length} of ${expected} test files ran.`);
+      process.exitCode = 1;
+    }
     const pattern = titlePattern('unit', selectedTiers());
     const testsOf = (module, state) =>
       [...module.children.allTests(state)].filter(({ fullName }) => pattern.test(fullName));

@@ -1,4 +1,5 @@
 // Which tests run when. "Tests" in CONTRIBUTING.md explains the tiers.
+import { readdirSync } from 'node:fs';
 
 export const TIERS = ['quick', 'ci', 'sweep'] as const;
 export type Tier = (typeof TIERS)[number];
@@ -15,6 +16,17 @@ export function tiersOfFile(path: string): readonly Tier[] {
   if (!/^src\/.+\.test\.tsx?$/.test(path)) return [];
   return path.includes('.full.test.') ? ['ci', 'sweep'] : ['quick'];
 }
+
+/** The unit test files of these tiers, such as `src/lib/heap.test.ts`. The paths have forward slashes on Windows too, because they become globs. */
+export function unitTestFiles(tiers: readonly Tier[]): string[] {
+  return readdirSync(new URL('../../src', import.meta.url), { recursive: true, encoding: 'utf8' })
+    .map((path) => `src/${path.replaceAll('\\', '/')}`)
+    .filter((path) => tiersOfFile(path).some((tier) => tiers.includes(tier)));
+}
+
+/** How many of a tier's files belong to a shard. `LongestFirst` deals them out in turn. */
+export const filesInShard = (total: number, { index, count } = { index: 1, count: 1 }): number =>
+  Math.ceil((total - index + 1) / count);
 
 /** Matches the full titles of these tiers' tests. An untagged browser test belongs to CI, and an untagged unit test to its file's first tier. */
 export function titlePattern(kind: 'unit' | 'browser', tiers: readonly Tier[]): RegExp {
