@@ -11,9 +11,9 @@ const SMALLEST = '#controlPlanes=1&workers=1';
 /** `npm test -- --full` finds Firefox. */
 const firefoxPath = process.env['FIREFOX'] ?? '';
 
-// In CI, single-file.spec.ts checks the same run in Chromium's workers.
-for (const [placement, tag] of Object.entries({ workers: '@sweep', 'in-thread': '@ci' }))
-  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement} ${tag}`, async ({
+// In CI, single-file.spec.ts checks the same run in Chromium's workers, and the Firefox test below checks it in one thread.
+for (const placement of ['workers', 'in-thread'])
+  test(`a run with JavaScript and Helm in Chromium has the same hash in Node: ${placement} @sweep`, async ({
     page,
   }) => {
     const served = await serveDist('/any/path/');

@@ -25,7 +25,7 @@ const files = words.filter((word) => /[./]/.test(word));
 const shard = flags.filter((flag) => /^--shard=[1-9]\d*\/[1-9]\d*$/.test(flag));
 const chosen = flags.filter((flag) => !shard.includes(flag)).flatMap((flag) => TIER_FLAGS[flag] ?? fail(USAGE));
 const tiers = chosen.length > 0 ? [...new Set(chosen)] : files.length > 0 ? TIER_FLAGS['--full'] : ['quick'];
-const env = { ...process.env, TEST_TIERS: tiers.join() };
+const env = { ...process.env, TEST_TIERS: tiers.join(), TEST_FILES: files.join() };
 
 ensurePackages();
 realClients();
@@ -120,7 +120,7 @@ const OUTLASTING = ['lint', 'format'];
 const only = words.filter((word) => !files.includes(word));
 const CHECKS = {
   quick: ['build', 'late modules', 'unit', 'browser'],
-  ci: ['types', 'lint', 'format', 'build', 'unit', 'browser'],
+  ci: ['types', 'lint', 'format', 'build', 'unit', 'seeds', 'browser'],
   sweep: ['lint', 'format', 'build', 'unit', 'seeds', 'browser'],
 };
 const unknown = only.find((word) => !groups.flat().some(([name]) => name === word));

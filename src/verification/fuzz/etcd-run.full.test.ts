@@ -39,6 +39,6 @@ it.each([
   [201, 'a vote reaches the disk together with a later term'],
   [266, 'a vote reaches the disk together with a later term'],
   [369, 'a snapshot takes the place of a log that ended otherwise'],
-])('seed %i, in which %s @sweep', async (seed) => {
+])('seed %i, in which %s', async (seed) => {
   expect((await runEtcdPlan(etcdPlanOf(seed, SECONDS))).violations).toEqual([]);
 });

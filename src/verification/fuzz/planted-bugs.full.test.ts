@@ -94,8 +94,14 @@ async function violationsOf(bug: PlantedBug, seed: number): Promise<readonly Pic
   return violations.map(({ property, text }) => ({ invariant: property, text }));
 }
 
-describe('a planted bug is caught by random runs: @sweep', () => {
-  it.each(plantedBugs.map((bug) => [bug.name, bug] as const))('%s', { timeout: 300_000 }, async (_, bug) => {
+/** CI plants one bug in Raft, to show that the random runs can still fail. */
+const PLANTED_IN_CI = 'a leader commits entries of earlier terms by counting';
+const titleOf = ({ name }: PlantedBug): string => (name === PLANTED_IN_CI ? name : `${name} @sweep`);
+
+describe('a planted bug is caught by random runs:', () => {
+  it('the one that CI plants exists', () => expect(plantedBugs.map(titleOf)).toContain(PLANTED_IN_CI));
+
+  it.each(plantedBugs.map((bug) => [titleOf(bug), bug] as const))('%s', { timeout: 300_000 }, async (_, bug) => {
     switchOn(bug);
     const caught = new Map<string, string>();
     const { from = 1 } = bug;

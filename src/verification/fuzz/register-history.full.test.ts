@@ -44,7 +44,7 @@ function withStaleRead(operations: readonly RegisterOperation[]): RegisterOperat
   return operations.map((operation) => (operation === late ? { ...operation, output: early.output } : operation));
 }
 
-describe('concurrent clients of etcd @sweep', () => {
+describe('concurrent clients of etcd', () => {
   it('have a linearizable history, and the checker finds a planted stale read', { timeout: 300_000 }, async () => {
     const history = new RegisterHistory();
     const { violations } = await runEtcdPlan(etcdPlanOf(5, 20), history);
@@ -56,7 +56,7 @@ describe('concurrent clients of etcd @sweep', () => {
   });
 });
 
-describe('concurrent clients of the API @sweep', () => {
+describe('concurrent clients of the API', () => {
   it('have a linearizable history, and the checker finds a planted stale read', { timeout: 300_000 }, async () => {
     const operations = await faultyHistory();
     expect(operations.length).toBeGreaterThanOrEqual(1000);
