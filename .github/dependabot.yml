@@ -9,6 +9,6 @@ updates:
       compatible:
         update-types: [minor, patch]
   - package-ecosystem: github-actions
-    directories: [/, /.github/actions/setup]
+    directories: [/, /.github/actions/*]
     schedule:
       interval: monthly

@@ -5,6 +5,7 @@ on:
   schedule:
     - cron: '17 2 * * *'
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -23,3 +24,5 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: npm test -- --sweep --shard=${{ matrix.shard }}/${{ strategy.job-total }}
+      - if: failure()
+        uses: ./.github/actions/keep-traces

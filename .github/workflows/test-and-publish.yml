@@ -1,4 +1,4 @@
-# Runs the stages of .ci/run as parallel jobs. If they pass on a release tag, it publishes the site and the single file.
+# Runs the stages of .ci/run as parallel jobs. If they and the sweep pass on a release tag, it publishes the site and the single file.
 # CONTRIBUTING.md lists the repository settings that this needs.
 name: Test and publish
 
@@ -24,6 +24,8 @@ jobs:
         with:
           node-version: '20'
       - run: npm test
+      - if: failure()
+        uses: ./.github/actions/keep-traces
 
   ci:
     runs-on: ubuntu-24.04
@@ -43,6 +45,12 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/setup
       - run: npm test -- --ci ${{ matrix.checks }}
+      - if: failure()
+        uses: ./.github/actions/keep-traces
+
+  sweep:
+    if: github.ref_type == 'tag'
+    uses: ./.github/workflows/sweep.yml
 
   # The site and the file come from one build, in a job that can't write to the repository.
   package:
@@ -57,7 +65,7 @@ jobs:
       - name: Check that the tag matches the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
       - run: node scripts/kubarium.mjs export --single-file kubarium.html
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: single-file
           path: kubarium.html
@@ -67,7 +75,7 @@ jobs:
           path: dist
 
   release:
-    needs: [quick, ci, package]
+    needs: [quick, ci, sweep, package]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -75,7 +83,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: single-file
       - run: |
