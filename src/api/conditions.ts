@@ -26,7 +26,3 @@ export function withCondition<C extends Condition>(conditions: readonly C[] | un
       : next;
   return list.map((condition) => (condition.type === next.type ? kept : condition));
 }
-
-export function withoutCondition<C extends Condition>(conditions: readonly C[] | undefined, type: string): C[] {
-  return (conditions ?? []).filter((condition) => condition.type !== type);
-}

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../lib/json.ts';
-import type { KubeObject, ListMeta, ObjectMeta } from './types.gen.ts';
+import type { ListMeta, ObjectMeta } from './types.gen.ts';
 
 export type { Int64, IntOrString, KubeList, KubeObject, MicroTime, Quantity, Time } from './types.gen.ts';
 
@@ -7,20 +7,6 @@ export interface GroupVersionKind {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
-}
-
-export interface GroupVersionResource {
-  readonly group: string;
-  readonly version: string;
-  readonly resource: string;
-}
-
-/** An event of a watch stream. ERROR carries a Status. */
-export type WatchEventType = 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
-
-export interface WatchEvent<T = KubeObject> {
-  readonly type: WatchEventType;
-  readonly object: T;
 }
 
 export interface TableColumnDefinition {

@@ -183,15 +183,6 @@ export function timeout(message: string, retryAfterSeconds = 0): ApiError {
   return failure(504, 'Timeout', `Timeout: ${message}`, retryAfterSeconds === 0 ? {} : { retryAfterSeconds });
 }
 
-export function serverTimeout(resource: Resource, operation: string, retryAfterSeconds = 0): ApiError {
-  return failure(
-    500,
-    'ServerTimeout',
-    `The ${operation} operation against ${groupResource(resource)} could not be completed at this time, please try again.`,
-    { ...detailsOf(resource, operation), ...(retryAfterSeconds === 0 ? {} : { retryAfterSeconds }) },
-  );
-}
-
 export function internalError(cause: string): ApiError {
   return failure(500, 'InternalError', `Internal error occurred: ${cause}`, { causes: [{ message: cause }] });
 }

@@ -27,7 +27,6 @@ import type {
   PersistentVolumeClaim,
   Pod,
   PodDisruptionBudget,
-  PriorityClass,
   ReplicaSet,
   ReplicationController,
   ResourceClaim,
@@ -105,7 +104,6 @@ export const PodDisruptionBudgets = inGroup<PodDisruptionBudget>(
   'PodDisruptionBudget',
   'poddisruptionbudgets',
 );
-export const PriorityClasses = inGroup<PriorityClass>('scheduling.k8s.io', 'PriorityClass', 'priorityclasses', false);
 export const RuntimeClasses = inGroup<RuntimeClass>('node.k8s.io', 'RuntimeClass', 'runtimeclasses', false);
 export const Ingresses = inGroup<Ingress>('networking.k8s.io', 'Ingress', 'ingresses');
 export const IngressClasses = inGroup<IngressClass>('networking.k8s.io', 'IngressClass', 'ingressclasses', false);

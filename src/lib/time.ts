@@ -1,5 +1,4 @@
 /** Instants are integer microseconds since the Unix epoch, UTC. */
-export const MICROSECOND = 1;
 export const MILLISECOND = 1_000;
 export const SECOND = 1_000_000;
 export const MINUTE = 60 * SECOND;

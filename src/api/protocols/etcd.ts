@@ -184,11 +184,6 @@ export interface LeaseTimeToLiveResponse {
   readonly grantedTtl: number;
   readonly keys: readonly string[];
 }
-/** Only the leader answers. Others return "etcdserver: not leader". */
-export interface MoveLeaderRequest {
-  /** Hexadecimal. */
-  readonly targetId: string;
-}
 export interface Member {
   /** Hexadecimal, as etcdctl prints it. */
   readonly id: string;
@@ -205,19 +200,8 @@ export interface MemberListResponse {
   readonly header: ResponseHeader;
   readonly members: readonly Member[];
 }
-export interface MemberAddRequest {
-  readonly peerUrls: readonly string[];
-  readonly isLearner?: boolean;
-}
 export interface MemberAddResponse extends MemberListResponse {
   readonly member: Member;
-}
-export interface MemberIdRequest {
-  /** Hexadecimal. */
-  readonly id: string;
-}
-export interface MemberUpdateRequest extends MemberIdRequest {
-  readonly peerUrls: readonly string[];
 }
 export type AlarmType = 'NONE' | 'NOSPACE' | 'CORRUPT';
 export interface AlarmMember {

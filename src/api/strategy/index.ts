@@ -1,6 +1,6 @@
 // Prepares and validates writes of every kind. Models BeforeCreate and BeforeUpdate of apiserver/pkg/registry/rest.
 import { must } from '../../lib/assert.ts';
-import { deepClone, deepEqual } from '../../lib/json.ts';
+import { deepClone } from '../../lib/json.ts';
 import type { Mutable } from '../defaults/mutable.ts';
 import type { Kind } from '../kind.ts';
 import type { KubeObject } from '../meta.ts';
@@ -176,9 +176,4 @@ export function asInvalid(
   errors: FieldErrors,
 ): ApiError | undefined {
   return errors.length === 0 ? undefined : invalid(kind, object.metadata.name ?? '', causesOf(errors));
-}
-
-/** The server does not write an update that changes nothing. */
-export function isUnchanged(next: KubeObject, old: KubeObject): boolean {
-  return deepEqual(next, old);
 }

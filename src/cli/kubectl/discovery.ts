@@ -1,10 +1,9 @@
 import { HOUR } from '../../lib/time.ts';
-import { compareStrings } from '../../lib/order.ts';
 import { klogLine } from '../../lib/klog.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import { goQuote } from '../text/go-quote.ts';
 import { CliError, goTransportError, noResourceType, StatusError } from './errors.ts';
-import { at, apiVersionOf, bool, list, str, strings } from './object.ts';
+import { apiVersionOf, bool, list, str, strings } from './object.ts';
 import type { Server } from './server.ts';
 
 /** A resource in discovery. kubectl knows no more about a kind. */
@@ -263,10 +262,6 @@ export function groupVersionResource({ group, version, plural }: ApiResource): s
   return `${group}/${version}, Resource=${plural}`;
 }
 
-export function sortResources(resources: readonly ApiResource[]): ApiResource[] {
-  return [...resources].sort((a, b) => compareStrings(a.group, b.group) || compareStrings(a.plural, b.plural));
-}
-
 /** Models meta.NoKindMatchError in kubectl's errors about manifests. */
 export function noKindMatch(
   name: string,
@@ -278,9 +273,4 @@ export function noKindMatch(
   return new CliError(
     `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(namespace)} from ${goQuote(source)}: no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\nensure CRDs are installed first`,
   );
-}
-
-/** Whether the object's apiVersion and kind match the resource. */
-export function isOf(resource: ApiResource, object: unknown): boolean {
-  return at(object, 'kind') === resource.kind;
 }

@@ -105,8 +105,6 @@ export function nodeRefOf(kubelet: Pick<Kubelet, 'config'>): {
   return { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: nodeName };
 }
 
-export type PodUpdate = (pod: Pod) => void;
-
 /** A pod's persistent volume. */
 export interface PersistentMount {
   readonly name: string;

@@ -28,7 +28,3 @@ export function podIpOf(status: RuntimeStatus): string | undefined {
 export function restartCountOf(container: ContainerStatus): number {
   return Number(container.annotations[CONTAINER_ANNOTATION.restartCount] ?? container.metadata.attempt);
 }
-
-export function hasRunningContainer(status: RuntimeStatus): boolean {
-  return status.containers.some(({ state }) => state === 'CONTAINER_RUNNING' || state === 'CONTAINER_UNKNOWN');
-}

@@ -127,7 +127,6 @@ export type Handle = (exchange: Exchange) => void;
 
 /** http-client.ts and http-server.ts implement these. */
 export type CreateHttpClient = (env: Env, address: Address, options?: HttpClientOptions) => HttpClient;
-export type ServeHttp = (env: Env, address: Address, handle: Handle, options?: HttpServerOptions) => HttpServer;
 
 /** The failure with the texts of Go's net and http packages, as users see it after `dial tcp …:` or `Get "…":`. */
 function goReason(failure: Pick<RpcFailure, 'reason' | 'definite' | 'address' | 'tls'>): string {
