@@ -73,6 +73,10 @@ describe.skipIf(realKubectl === undefined)('kubectl', () => {
   it('is kubernetes-admin, and may act as others', async () => {
     expect(await whoAmI()).toBe('kubernetes-admin');
     expect(await whoAmI('--as', 'jane')).toBe('jane');
+    const groups = ['--as-group', 'CN=dev,OU=people', '--as-group', 'ops', '-o', 'jsonpath={.status.userInfo.groups}'];
+    expect(await run('auth', 'whoami', '--as', 'jane', ...groups)).toBe(
+      '["CN=dev,OU=people","ops","system:authenticated"]',
+    );
     expect(await run('get', 'pods', '--as', 'jane')).toContain('User "jane" cannot list resource "pods"');
   });
 

@@ -1,4 +1,4 @@
-import { isRepeatable, joinHeaderValues } from '../../lib/repeated-headers.ts';
+import { withSeparateValues } from '../../lib/repeated-headers.ts';
 import {
   gatewayOutputText,
   parseGatewayInput,
@@ -81,15 +81,6 @@ const NO_ANSWER = 'context deadline exceeded (Client.Timeout exceeded while awai
 function actionOf({ method, path, headers }: Extract<GatewayInput, { t: 'request' }>): Action {
   const client = /^[A-Za-z0-9._-]{1,40}(?=\/|$)/.exec(headers['user-agent'] ?? '')?.[0] ?? 'a client';
   return { by: 'client', client, method, path: path.split('?')[0] ?? '' };
-}
-
-/** Recordings up to 0.10.0 have a repeated header as one comma-separated line. */
-function withSeparateValues(headers: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
-  const lists = Object.entries(headers).filter(([name, value]) => isRepeatable(name) && !value.endsWith('\n'));
-  return {
-    ...headers,
-    ...Object.fromEntries(lists.map(([name, value]) => [name, joinHeaderValues(value.split(/, ?/))])),
-  };
 }
 
 /**

@@ -79,7 +79,7 @@ describe('a role', () => {
       aggregationRule: { clusterRoleSelectors: [{ matchLabels: { a: 'b' } }] },
     };
     expect((await alice('POST', `${RBAC}/clusterroles`, role)).body.message).toBe(
-      `clusterroles.${GROUP} "sum" is forbidden: must have cluster-admin privileges to use an aggregationRule`,
+      `clusterroles.${GROUP} "sum" is forbidden: must have cluster-admin privileges to use the aggregationRule`,
     );
     await give([rule(['*'], ['*'], ['*']), { nonResourceURLs: ['*'], verbs: ['*'] }]);
     expect((await alice('POST', `${RBAC}/clusterroles`, role)).status).toBe(201);
@@ -95,7 +95,7 @@ describe('a binding', () => {
         roleRef: { apiGroup: GROUP, kind, name: to },
         subjects: [{ apiGroup: GROUP, kind: 'User', name: 'bob' }],
       });
-    expect((await bind('none', 'Role', 'nope')).body.message).toBe(`roles.${GROUP} "nope" not found`);
+    expect((await bind('none', 'Role', 'nope')).body.message).toBe(`rolebindings.${GROUP} "nope" not found`);
     expect((await bind('mine', 'ClusterRole', 'alices')).status).toBe(201);
     expect((await bind('all', 'ClusterRole', 'cluster-admin')).body.message).toBe(
       refusal(

@@ -133,7 +133,7 @@ describe('a kubelet', () => {
     for (const name of ['used', 'other'])
       await call('POST', '/api/v1/namespaces/default/secrets', { metadata: { name } });
     await call('POST', '/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 'default' } });
-    await call('POST', '/api/v1/namespaces/default/pods', {
+    const { body: pod } = await call('POST', '/api/v1/namespaces/default/pods', {
       metadata: { name: 'p' },
       spec: {
         nodeName: 'worker-1',
@@ -146,10 +146,20 @@ describe('a kubelet', () => {
     expect((await kubelet('GET', '/api/v1/namespaces/default/secrets/other')).body.message).toMatch(
       /: no relationship found between node 'worker-1' and this object$/,
     );
+    const boundObjectRef = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: pod.metadata.uid };
+    const token = (...audiences: string[]) =>
+      kubelet('POST', '/api/v1/namespaces/default/serviceaccounts/default/token', {
+        spec: { boundObjectRef, audiences },
+      });
+    expect((await token()).status).toBe(201);
+    expect((await token('bank')).body.message).toContain('audience "bank" not found in pod spec volume');
     const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
     expect((await kubelet('GET', `${leases}/worker-2`)).status).toBe(403);
     expect((await kubelet('GET', `${leases}/worker-1`)).status).toBe(404);
-    expect((await kubelet('GET', '/api/v1/nodes')).status).toBe(200);
+    expect((await kubelet('GET', '/api/v1/nodes')).body.message).toMatch(
+      /cannot read all nodes, only its own Node object$/,
+    );
+    expect((await kubelet('GET', '/api/v1/nodes?fieldSelector=metadata.name=worker-1')).status).toBe(200);
   });
 });
 
@@ -165,9 +175,9 @@ describe('impersonation', () => {
       'users "alice" is forbidden: User "bob" cannot impersonate resource "users" in API group "" at the cluster scope',
     );
     const nobody = await ask({ 'impersonate-group': 'g' });
-    expect([nobody.status, nobody.text]).toEqual([
-      500,
-      'Internal Server Error: "/api/v1/pods": requested [{Group  g    }] without impersonating a user\n',
+    expect([nobody.status, nobody.body.message]).toEqual([
+      400,
+      'requested [{Group  g    }] without impersonating a user',
     ]);
     const me = await harness.call(
       'POST',

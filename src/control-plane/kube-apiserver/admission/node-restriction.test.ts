@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { REQUESTS } from '../../../lib/x509/requests.testing.ts';
 import type { ApiReply } from '../harness.testing.ts';
 import { createHarness } from '../harness.testing.ts';
 
@@ -65,5 +66,32 @@ describe('a kubelet', async () => {
     expect(await messageOf('POST', path, request(bound))).toBe(
       'serviceaccounts "default" is forbidden: node requested token bound to a pod scheduled on a different node',
     );
+  });
+
+  it('gets a token for one audience at a time', async () => {
+    const volumes = [
+      { name: 'v', projected: { sources: [{ serviceAccountToken: { path: 't', audience: 'vault' } }] } },
+    ];
+    const spec = { nodeName: 'mine', containers: [{ name: 'c', image: 'c' }], volumes };
+    const { body: pod } = await call('POST', PODS, { metadata: { name: 'client' }, spec });
+    const boundObjectRef = { apiVersion: 'v1', kind: 'Pod', name: 'client', uid: pod.metadata.uid };
+    const ask = (...audiences: string[]) =>
+      messageOf('POST', '/api/v1/namespaces/default/serviceaccounts/default/token', {
+        spec: { boundObjectRef, audiences },
+      });
+    expect(await ask('vault')).toBe('allowed');
+    expect(await ask('vault', 'bank')).toMatch(/node may only request 0 or 1 audiences$/);
+  });
+
+  it('requests a kubelet certificate only in its own name', async () => {
+    const request = (signerName: string) => ({
+      metadata: { generateName: 'csr-' },
+      spec: { request: btoa(REQUESTS.alice), signerName, usages: ['client auth'] },
+    });
+    const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
+    expect(await messageOf('POST', path, request('kubernetes.io/kube-apiserver-client-kubelet'))).toMatch(
+      /can only create a node CSR with CN=system:node:mine$/,
+    );
+    expect(await messageOf('POST', path, request('example.com/signer'))).toBe('allowed');
   });
 });
