@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import hooks from 'eslint-plugin-react-hooks';
 import tseslint from 'typescript-eslint';
 
@@ -9,6 +10,11 @@ const OLDER_SCRIPTS = [
   'scripts/plugins/kubernetes-texts.mjs',
   'scripts/test/{bundle-tests,late-modules,real-clients}.mjs',
 ];
+
+/** These files had nested ternaries before the rule. Remove a line when you fix its file, and never add one. */
+const NESTED_TERNARIES = readFileSync(new URL('scripts/test/nested-ternaries.txt', import.meta.url), 'utf8').split(
+  /\s+/,
+);
 
 export default tseslint.config(
   { ignores: ['dist', 'dist-node', '.cache', 'node_modules', '**/*.gen.ts', 'test-results', 'playwright-report'] },
@@ -47,6 +53,7 @@ export default tseslint.config(
       ],
     },
   },
+  { ignores: NESTED_TERNARIES.filter(Boolean), rules: { 'no-nested-ternary': 'error' } },
   { files: ['src/ui/**/*.{ts,tsx}'], plugins: { 'react-hooks': hooks }, rules: hooks.configs.flat.recommended.rules },
   { files: ['*.config.ts', '*.config.js'], rules: { 'no-restricted-syntax': 'off' } },
 );
