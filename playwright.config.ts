@@ -22,6 +22,8 @@ export default defineConfig({
     baseURL: process.env['PAGE'] ?? `http://127.0.0.1:${port}`,
     viewport: { width: 1280, height: 720 },
     screenshot: 'only-on-failure',
+    // Every test pays for the recording, so it has the actions and the console only. `--trace on` adds the DOM and the network.
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
     // Else every page would load the whole build again to keep it.
     serviceWorkers: 'block',
     launchOptions: {
