@@ -40,6 +40,12 @@ describe('a machine', () => {
     ['su ubuntu -c whoami', 'su: Kubarium does not simulate switching to the user ubuntu. It has no effect.\nroot\n'],
   ])('runs %s', async (line, output) => expect(await onMachine(line)).toBe(output));
 
+  it('reports a runtime that stops while crictl follows a log', async () => {
+    const follow = 'crictl logs -f $(crictl ps -q --name etcd) > /dev/null';
+    const line = `(sleep 1; systemctl stop containerd) & ${follow}; echo $?; wait; systemctl start containerd; sleep 5`;
+    expect(await onMachine(line)).toMatch(/FATA.*Unavailable.*\n1\n/);
+  });
+
   it.each([`curl -sS ${RAW}`, `kubectl apply -f ${RAW}`, 'git clone https://github.com/a/b'])(
     'needs its network for %s',
     async (line) => {

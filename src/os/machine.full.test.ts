@@ -52,6 +52,8 @@ describe('a bare machine', () => {
     ['ls -d /usr/local/sbin /var/tmp /nowhere', /^\/usr\/local\/sbin\n\/var\/tmp\n.*No such file/],
     ['ip --json addr show eth0', /^\[\{"ifindex":2,.*"addr_info":\[\{"family":"inet","local":"10.0.0.11"/],
     ['ip addr show eth1; hostname -I', 'Device "eth1" does not exist.\n10.0.0.11\n'],
+    ['crictl rmi nginx; echo $?', /no such image nginx \n1\n/],
+    ['crictl stop $(crictl ps -q); echo $?', /you must specify at least one CONTAINER-ID.*\n1\n/],
     ['crictl -r unix:///none ps', /dial unix \/none: connect: no such file/],
     ['CONTAINER_RUNTIME_ENDPOINT=unix:///none crictl ps', /dial unix \/none/],
     ['crictl config --set image-endpoint=unix:///none; crictl ps -q; crictl images', /^FATA.*dial unix \/none.*\n$/],
@@ -71,6 +73,8 @@ describe('a bare machine', () => {
     expect(await run('apt-get install -y containerd.io; kubeadm init')).toMatch(
       /ERROR CRI.*validate service connection.*unknown service runtime.v1.RuntimeService/,
     );
+    expect(await run('ctr -n k8s.io images ls -q')).toMatch(/^ctr: .* while containerd's CRI plugin is disabled/);
+    expect(await run('ctr images ls -q; ctr -n k8s.io tasks ls -q; echo $?')).toBe('0\n');
     // Upstream's unit file names /usr/local/bin/containerd.
     await run(
       'sed s,/usr/bin,/usr/local/bin, /lib/systemd/system/containerd.service > /etc/systemd/system/containerd.service',

@@ -1,7 +1,7 @@
 // ctr and runc, the tools of the two layers below the CRI. They list and signal what the kubelet has started.
 import { CRI_ENDPOINT, CriSocket, type CriMethods } from '../api/protocols/cri.ts';
 import { packageRelease } from '../api/releases.ts';
-import { CrictlError, rpc, takeValue } from '../cli/crictl/crictl.ts';
+import { CrictlError, CriDisabled, rpc, takeValue } from '../cli/crictl/crictl.ts';
 import { Tabwriter } from '../cli/text/tabwriter.ts';
 import { sortBy } from '../lib/order.ts';
 import { formatTime } from '../lib/time.ts';
@@ -72,19 +72,22 @@ export const ctr: Command = async (task) => {
   }
 
   const runtime = createHttpClient(task.env, CriSocket, { protocol: 'cri' });
-  // Without its CRI plugin, containerd still responds but has nothing of the kubelet's.
+  let isCriDisabled = false;
   const list = <M extends 'listContainers' | 'listPodSandbox' | 'listImages'>(method: M) =>
     task.wait(rpc({ runtime, endpoint: CRI_ENDPOINT }, method, {})).then(
       (response): Partial<CriMethods[M]['response']> => (namespace === NAMESPACE ? response : {}),
       (error: unknown): Partial<CriMethods[M]['response']> => {
-        if (error instanceof CrictlError) return {};
-        throw error;
+        if (!(error instanceof CriDisabled)) throw error;
+        isCriDisabled = true;
+        return {};
       },
     );
   const print = (header: readonly string[], rows: readonly (readonly unknown[])[], padding: number) =>
     printTable(task, isQuiet ? rows.map((row) => row.slice(0, 1)) : [header, ...rows], padding);
   try {
     const { items = [] } = await list('listPodSandbox');
+    if (isCriDisabled && namespace === NAMESPACE && (noun === 'containers' || noun === 'images'))
+      await task.printError(`ctr: Kubarium can't list ${noun} while containerd's CRI plugin is disabled.\n`);
     if (noun === 'namespaces') return await print(['NAME', 'LABELS', ''], [[NAMESPACE, '', '']], 1);
     if (noun === 'images') {
       const rows = ((await list('listImages')).images ?? []).flatMap(({ id, repoTags, repoDigests, size }) =>
@@ -131,6 +134,7 @@ export const ctr: Command = async (task) => {
     await sendSignal(task, table, found, signal);
     return 0;
   } catch (error) {
+    if (error instanceof CrictlError) return fail(task, `ctr: ${error.message}`);
     if (!(error instanceof RpcFailure)) throw error;
     const path = CRI_ENDPOINT.replace('unix://', '');
     const dial = `transport: error while dialing: dial ${CRI_ENDPOINT}: timeout`;

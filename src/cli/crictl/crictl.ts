@@ -38,6 +38,8 @@ export interface CrictlIo {
 }
 
 export class CrictlError extends Error {}
+/** containerd responds, but its CRI plugin is disabled. */
+export class CriDisabled extends CrictlError {}
 
 interface Call {
   readonly io: CrictlIo;
@@ -128,7 +130,7 @@ export async function rpc<M extends keyof CriMethods>(
   const error: unknown = JSON.parse(response.body);
   if (!isCriError(error) || error.code !== 'Unimplemented') throw new CrictlError(errorText(response.body));
   const api = CriPaths[method].includes('ImageService') ? 'image' : 'runtime';
-  throw new CrictlError(criCheckFailure(io.endpoint, error, api));
+  throw new CriDisabled(criCheckFailure(io.endpoint, error, api));
 }
 
 function errorText(body: string): string {
@@ -366,15 +368,18 @@ async function streamOf(
     { method: 'POST', path, body: JSON.stringify(request) },
     {
       head: (response) => {
-        if (response.status >= 300) io.stderr(`FATA[0000] ${errorText(response.body)} \n`);
+        if (response.status >= 300) ended.reject(new CrictlError(errorText(response.body)));
       },
       data,
       end: () => ended.resolve(),
-      fail: () => ended.resolve(),
+      fail: (failure) => ended.reject(failure),
     },
   );
-  await (endless ? Promise.race([ended.promise, io.untilInterrupted()]) : ended.promise);
-  stream.cancel();
+  try {
+    await (endless ? Promise.race([ended.promise, io.untilInterrupted()]) : ended.promise);
+  } finally {
+    stream.cancel();
+  }
 }
 
 async function exec({ io, args, flags }: Call): Promise<number> {
@@ -432,6 +437,7 @@ async function pull({ io, args }: Call): Promise<void> {
 }
 
 async function stop({ io, args }: Call): Promise<void> {
+  if (args.length === 0) throw new CrictlError('you must specify at least one CONTAINER-ID or use --all');
   for (const id of args) {
     const container = await containerNamed(io, id);
     await rpc(io, 'stopContainer', { containerId: container.id, timeout: 0 });
@@ -467,6 +473,7 @@ async function rmp({ io, args }: Call): Promise<void> {
 
 async function rmi({ io, args }: Call): Promise<void> {
   for (const image of args) {
+    if ((await rpc(io, 'imageStatus', { image })).image === undefined) throw new CrictlError(`no such image ${image}`);
     await rpc(io, 'removeImage', { image });
     io.stdout(`Deleted: ${image}\n`);
   }
