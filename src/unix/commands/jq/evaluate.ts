@@ -167,7 +167,7 @@ function* results(filter: Filter, input: Result, scope: Scope): Results {
 }
 
 /** A long list needs no deep recursion. */
-export function commaParts(filter: Filter): readonly Filter[] {
+function commaParts(filter: Filter): readonly Filter[] {
   const parts: Filter[] = [];
   let rest = filter;
   for (; rest.kind === 'comma'; rest = rest.left) parts.push(rest.right);

@@ -101,7 +101,7 @@ function readOptions(task: Task): Options {
 }
 
 async function reject(task: Task, { message }: SyntaxProblem, program: string): Promise<number> {
-  const missing = missingFunction('jq', message);
+  const missing = missingFunction(message);
   if (missing !== undefined) return refuse(task, missing);
   const hint = message.startsWith('syntax error') ? ' (Unix shell quoting issues?)' : '';
   await task.printError(`jq: error: ${message}${hint} at <top-level>, line 1:\n${program}\njq: 1 compile error\n`);

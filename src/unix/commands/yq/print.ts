@@ -1,57 +1,100 @@
-import { Document, isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
-import { scalarValue, type Sources } from './documents.ts';
-import type { Item } from './expression.ts';
-import { Restorer } from './restore.ts';
+// Writes yq's nodes as YAML or JSON.
+import { Alias, Document, Pair, Scalar, YAMLMap, YAMLSeq, type Node as Parsed } from 'yaml';
+import { checkDepth } from '../../../lib/limits.ts';
+import {
+  budget,
+  childrenOf,
+  descendants,
+  impliedTag,
+  keyOf,
+  OLD_BOOLEAN,
+  resolved,
+  scalarValue,
+  type Node,
+} from './nodes.ts';
 
 export interface Format {
   readonly json: boolean;
-  readonly pretty: boolean;
   /** A result that is a scalar has no quotes. */
   readonly unwraps: boolean;
   readonly indent: number;
   readonly indentsLists: boolean;
+  /** `---` stands between documents. */
+  readonly separates: boolean;
+}
+
+export const SCALAR_TYPES: Readonly<Record<string, Scalar.Type>> = {
+  double: 'QUOTE_DOUBLE',
+  single: 'QUOTE_SINGLE',
+  literal: 'BLOCK_LITERAL',
+  folded: 'BLOCK_FOLDED',
+};
+
+/** Removes the flow style, and the quotes that aren't needed. */
+export function prettify(root: Node): void {
+  for (const node of descendants(root, true)) if (!OLD_BOOLEAN.test(node.text)) node.style = undefined;
 }
 
 /** The text of one result. A whole document keeps the comments above and below it. */
-export function printed({ value, places, isRoot, from }: Item, sources: Sources, format: Format): string {
-  const node = new Restorer(sources, { pretty: format.pretty, expandsAliases: format.json }).node(value, places);
-  const isWhole = isRoot && !format.json && (!isScalar(node) || value === from.value);
-  const header = isWhole ? from.header : '';
-  if (isScalar(node) && format.unwraps)
-    return header + (header !== '' && node.value === '' ? '' : `${String(node.value)}\n`);
-  if (format.json) return `${jsonOf(node, ' '.repeat(format.indent), format.indent > 0 ? '\n' : '')}\n`;
+export function printed(node: Node, { json, unwraps, indent, indentsLists, separates }: Format): string {
+  const { kind, text } = resolved(node);
+  const header = json ? '' : (node.header ?? '').replace(/^---.*\n/gm, (line) => (separates ? line : ''));
+  if (kind === 'scalar' && unwraps) return header + (header !== '' && text === '' ? '' : `${text}\n`);
+  return json ? `${jsonText(node, indent)}\n` : header + yamlText(node, indent, indentsLists) + (node.footer ?? '');
+}
+
+export function yamlText(node: Node, indent = 2, indentSeq = true): string {
   const document = new Document(null, { schema: 'failsafe' });
-  document.contents = Object.assign(node, { spaceBefore: false });
-  const body = document.toString({
-    indent: Math.max(2, format.indent),
-    indentSeq: format.indentsLists,
+  document.contents = toParsed(node, new Set(), 0);
+  return document.toString({
+    indent: Math.max(2, indent || 4),
+    indentSeq,
     lineWidth: 0,
     flowCollectionPadding: false,
     singleQuote: true,
     doubleQuotedMinMultiLineLength: Infinity,
   });
-  return isWhole ? header + body + from.footer : body;
+}
+
+/** An alias is expanded unless its anchor is among the `anchors` written so far. */
+function toParsed(node: Node, anchors: Set<string>, depth: number, inFlow = false): Parsed {
+  checkDepth(depth);
+  budget.spend(1 + node.text.length / 8);
+  const { kind, tag, text, style = '', anchor, target, comment, commentBefore } = node;
+  if (target !== undefined && !anchors.has(text)) return toParsed({ ...target, anchor: undefined }, anchors, depth + 1);
+  if (anchor !== undefined) anchors.add(anchor);
+  const below = (part: Node): Parsed => toParsed(part, anchors, depth + 1, inFlow || style === 'flow');
+  const implied = impliedTag(node);
+  let parsed: Parsed;
+  if (kind === 'alias') parsed = new Alias(text);
+  else if (kind === 'scalar') {
+    const needsQuotes = (tag === '!!str' && implied !== tag && !node.showsTag) || / \n|\n.* $/.test(text);
+    const type = SCALAR_TYPES[style] ?? (needsQuotes || (inFlow && text.includes('\n')) ? 'QUOTE_DOUBLE' : 'PLAIN');
+    parsed = Object.assign(new Scalar(text), { type });
+  } else {
+    const items = node.items.map((item) => (kind === 'map' ? new Pair(below(keyOf(item)), below(item)) : below(item)));
+    const flow = style === 'flow' || items.length === 0;
+    parsed = Object.assign(kind === 'map' ? new YAMLMap() : new YAMLSeq(), { items, flow });
+  }
+  const showsTag =
+    kind !== 'alias' && (node.showsTag === true || tag === '!!merge' || (tag !== implied && tag !== '!!str'));
+  if (showsTag) parsed.tag = tag.replace(/^!!/, 'tag:yaml.org,2002:');
+  return Object.assign(parsed, { anchor, comment, commentBefore });
 }
 
 /** Unlike JSON.stringify, this keeps long integers and the order of keys that are numbers. */
-function jsonOf(node: Node, indent: string, newline: string): string {
-  const inner = newline + indent;
-  const wrap = (open: string, parts: readonly string[], close: string): string =>
-    parts.length === 0 ? open + close : `${open}${inner}${parts.join(`,${inner}`)}${newline}${close}`;
-  const field = (key: Scalar, value: Node): string =>
-    `${JSON.stringify(key.value)}:${indent && ' '}${jsonOf(value, indent, inner)}`;
-  if (isSeq<Node>(node))
-    return wrap(
-      '[',
-      node.items.map((item) => jsonOf(item, indent, inner)),
-      ']',
-    );
-  if (isMap<Scalar, Node>(node))
-    return wrap(
-      '{',
-      node.items.map(({ key, value }) => field(key, value as Node)),
-      '}',
-    );
-  const [value, text] = [scalarValue(node as Scalar), String((node as Scalar).value)];
-  return typeof value === 'number' && /^-?[1-9]\d*$/.test(text) ? text : JSON.stringify(value);
+export function jsonText(alias: Node, indent: number, depth = 0): string {
+  checkDepth(depth);
+  const node = resolved(alias);
+  budget.spend(1 + node.text.length / 8);
+  if (node.kind === 'scalar') {
+    const value = scalarValue(node);
+    return typeof value === 'number' && /^-?[1-9]\d*$/.test(node.text) ? node.text : JSON.stringify(value);
+  }
+  const newline = (level: number): string => (indent > 0 ? `\n${' '.repeat(indent * level)}` : '');
+  const name = (item: Node): string =>
+    node.kind === 'map' ? `${JSON.stringify(keyOf(item).text)}:${indent > 0 ? ' ' : ''}` : '';
+  const parts = childrenOf(node).map((item) => newline(depth + 1) + name(item) + jsonText(item, indent, depth + 1));
+  const body = parts.length === 0 ? '' : parts.join(',') + newline(depth);
+  return node.kind === 'map' ? `{${body}}` : `[${body}]`;
 }
