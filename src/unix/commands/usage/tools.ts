@@ -206,5 +206,5 @@ export const TOOLS: Usages = {
     refuses: 'i',
     syntax: 'exact',
   },
-  yq: { ...GO, reads: 'c e i I j n N o p P unwrapScalar V', skips: 'C M', warns: 'v' },
+  yq: { ...GO, reads: 'c e i I j n N o p P s unwrapScalar V', skips: 'C M', warns: 'v' },
 };

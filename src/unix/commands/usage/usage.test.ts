@@ -54,7 +54,7 @@ it.each([
   'rm --help',
   'ssh cp-1 -L',
   'wget -i',
-  'yq --split-exp',
+  'yq --front-matter',
 ])('names the missing option of %s', (line) => {
   expect(read(line)).toEqual({ kind: 'missing', feature: `the option ${line.split(' ').at(-1)}` });
 });

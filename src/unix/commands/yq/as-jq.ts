@@ -141,11 +141,11 @@ class Values {
       }
     } else result = typeof value === 'string' ? string(value) : scalar(this.#spellings.get(value) ?? String(value));
     if (model === undefined) return result;
-    const { comment, commentBefore, header, footer, together = false } = model;
+    const { comment, commentBefore, commentAfter, header, footer, together = false } = model;
     const keepsStyle = model.tag === result.tag && (model.kind === 'scalar' || model.items.length > 0);
     const style = (keepsStyle && model.style) || result.style;
     const frame = result.kind === model.kind && { header, footer, together };
-    return Object.assign(result, { comment, commentBefore, style, anchor: place?.anchor }, frame);
+    return Object.assign(result, { comment, commentBefore, commentAfter, style, anchor: place?.anchor }, frame);
   }
 
   #list(items: readonly Json[], old: readonly Node[]): Node {

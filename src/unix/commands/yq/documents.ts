@@ -66,10 +66,10 @@ export function readDocument(text: string): Document {
           .slice(contents.range[2])
           .replace(/^\.\.\.\n/m, '')
           .trimEnd()}\n`;
-  return { root: Object.assign(fromParsed(contents, new Map()), { header, footer }), lostComments: false };
+  return { root: Object.assign(fromParsed(contents, body, new Map()), { header, footer }), lostComments: false };
 }
 
-function fromParsed(parsed: Parsed | null, anchors: Map<string, Node>): Node {
+function fromParsed(parsed: Parsed | null, text: string, anchors: Map<string, Node>): Node {
   if (parsed === null) return scalar('');
   const { anchor, comment, commentBefore, tag } = parsed;
   let node: Node;
@@ -80,8 +80,9 @@ function fromParsed(parsed: Parsed | null, anchors: Map<string, Node>): Node {
   } else {
     node = Object.assign(isMap(parsed) ? map([]) : list([]), parsed.flow && { style: 'flow' });
     for (const item of parsed.items as (Parsed | Field)[]) {
-      const key = item instanceof Pair ? checkedKey(fromParsed(item.key, anchors)) : undefined;
-      adopt(node, fromParsed(item instanceof Pair ? item.value : item, anchors), key);
+      const key = item instanceof Pair ? checkedKey(fromParsed(item.key, text, anchors)) : undefined;
+      const child = adopt(node, fromParsed(item instanceof Pair ? item.value : item, text, anchors), key);
+      if (item instanceof Pair && !parsed.flow) detachComment(child, item.value, text);
     }
   }
   if (anchor !== undefined) anchors.set(anchor, node);
@@ -105,6 +106,15 @@ function attachComment({ key, value }: Field, text: string): void {
     lines.length > 0 && { commentBefore: lines.join('\n') },
   );
   value.commentBefore = null;
+}
+
+/** The parser takes the indented comments below a value, as below a chart's `resources: {}`, for a comment on its line. */
+function detachComment(node: Node, value: Parsed | null, text: string): void {
+  if (!node.comment || !value?.range || (isCollection(value) && !value.flow)) return;
+  if (node.style === 'literal' || node.style === 'folded') return;
+  const rest = text.slice(value.range[1], value.range[2] + 1);
+  if (/^[ \t]*\n/.test(rest))
+    Object.assign(node, { comment: null, commentAfter: node.comment + (rest.endsWith('\n\n') ? '\n' : '') });
 }
 
 function fromTree(tree: YamlNode): Node {

@@ -34,8 +34,12 @@ export const parseYq = (text: string): Expression =>
     return Object.hasOwn(FUNCTIONS, name) ? false : undefined;
   });
 
-export const evaluate = (program: Expression, documents: readonly Node[], task: Task): readonly Node[] =>
-  run(program, documents, { task, variables: new Map(), readOnly: false, depth: 0, run });
+export const evaluate = (
+  program: Expression,
+  documents: readonly Node[],
+  task: Task,
+  variables = new Map<string, Node>(),
+): readonly Node[] => run(program, documents, { task, variables, readOnly: false, depth: 0, run });
 
 function run(call: Expression | undefined, nodes: readonly Node[], scope: Scope): readonly Node[] {
   if (call === undefined) return nodes;

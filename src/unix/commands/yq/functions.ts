@@ -15,6 +15,7 @@ import {
   keyOf,
   list,
   map,
+  pathOf,
   plain,
   RaisedError,
   scalar,
@@ -65,8 +66,8 @@ const holds = ({ args }: Expression, node: Node, scope: Scope): boolean => read(
 /** The first result of the condition for each entry that has one. */
 const verdicts = (node: Node, call: Expression, scope: Scope): Node[] =>
   entriesOf(node, call).flatMap((item) => read(call.args[0], item, scope).slice(0, 1));
-const any = replacing((node, call, scope) => plain(verdicts(node, call, scope).some(isTrue)));
-const all = replacing((node, call, scope) => plain(verdicts(node, call, scope).every(isTrue)));
+const anyHolds = replacing((node, call, scope) => plain(verdicts(node, call, scope).some(isTrue)));
+const allHold = replacing((node, call, scope) => plain(verdicts(node, call, scope).every(isTrue)));
 
 /** In the order of their first entries. */
 function groups(node: Node, call: Expression, scope: Scope): Node[][] {
@@ -112,8 +113,6 @@ function listArgument(node: Node, call: Expression, scope: Scope): readonly Node
 const nodesAt = (node: Node, path: readonly Node[], creates: boolean): readonly Node[] =>
   path.reduce<readonly Node[]>((found, key) => found.flatMap((part) => traverse(part, key, creates)), [node]);
 
-const pathOf = ({ parent, key }: Node): Node[] => (parent && key ? [...pathOf(parent), key] : []);
-
 function remove(doomed: readonly Node[]): void {
   const keys = new Map<Node | undefined, Set<string>>();
   for (const node of doomed) keys.set(node.parent, (keys.get(node.parent) ?? new Set()).add((node.key ?? node).text));
@@ -139,8 +138,8 @@ const fileIndex = replacing((node) => plain(sourceOf(node)?.fileIndex ?? 0));
 export const FUNCTIONS: Operators = {
   ...TEXT_FUNCTIONS,
   ...propertyReaders,
-  all,
-  any,
+  all: allHold,
+  any: anyHolds,
   di: documentIndex,
   documentindex: documentIndex,
   fi: fileIndex,
@@ -175,8 +174,8 @@ export const FUNCTIONS: Operators = {
 
 export const FUNCTIONS_WITH_ARGUMENT: Operators = {
   ...TEXT_FUNCTIONS_WITH_ARGUMENT,
-  allc: all,
-  anyc: any,
+  allc: allHold,
+  anyc: anyHolds,
   contains: each((node, { args }, scope) =>
     read(args[0], node, scope).map((part) => {
       if (part.kind !== node.kind) throw new YqError(`${part.tag} cannot check contained in ${node.tag}`);
@@ -205,7 +204,10 @@ export const FUNCTIONS_WITH_ARGUMENT: Operators = {
     amend(list(childrenOf(node).filter((item) => holds(call, item, scope))), { style: node.style }),
   ),
   groupby: replacing((node, call, scope) => list(groups(node, call, scope).map(list))),
-  has: replacing((node, { args }, scope) => plain(!!fieldOf(node, read(args[0], node, scope)[0]?.text ?? 'null'))),
+  has: replacing((node, { args }, scope) => {
+    const [key = plain(null)] = read(args[0], node, scope);
+    return plain((node.kind !== 'seq' || key.tag === '!!int') && fieldOf(node, key.text) !== undefined);
+  }),
   load: loading((text) => {
     const roots = readStream(text).map(({ root }) => root);
     return roots.length === 1 && roots[0] ? roots[0] : list(roots);

@@ -32,6 +32,8 @@ export interface Node {
   target?: Node | undefined;
   comment?: string | null | undefined;
   commentBefore?: string | null | undefined;
+  /** The comment lines below a value in a map. */
+  commentAfter?: string | null | undefined;
   /** The comments and the `---` above a document. */
   header?: string | undefined;
   footer?: string | undefined;
@@ -71,6 +73,7 @@ export const isTrue = (node: Node | undefined): boolean =>
   node !== undefined && !isNull(node) && !(node.tag === '!!bool' && /^false$/i.test(node.text));
 export const resolved = (node: Node): Node => node.target ?? node;
 export const keyOf = (node: Node): Node => node.key ?? plain(null);
+export const pathOf = ({ parent, key }: Node): Node[] => (parent && key ? [...pathOf(parent), key] : []);
 export const sourceOf = (node: Node): Source | undefined => (node.parent ? sourceOf(node.parent) : node.source);
 
 /** `0644` is decimal here. */
@@ -114,6 +117,7 @@ export function takeLook(node: Node, source: Node): void {
   node.style ||= source.style;
   node.comment = source.comment ?? node.comment;
   node.commentBefore = source.commentBefore ?? node.commentBefore;
+  node.commentAfter = source.commentAfter ?? node.commentAfter;
 }
 
 /** The assignment `node = source`. A value of the same type keeps the old quotes. */

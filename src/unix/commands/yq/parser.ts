@@ -19,19 +19,35 @@ export const expression = (op: string, args: readonly Expression[] = [], text = 
 /** Whether a function takes an argument. Undefined: there is no such function. */
 export type TakesArgument = (name: string) => boolean | undefined;
 
-const TOKEN = new RegExp(
-  [
-    /\s+|#.*/,
-    /"(?:[^"\\]|\\.)*"/,
-    /\.\[|\.\.\.?|\."[^ "]+"\??|\.[^ ;{}:[\],|.()=\n!]+/,
-    /-?(?:0[xX][\da-fA-F]+|\d+(?:\.\d+)?(?:[eE][-+]?\d+)?)/,
-    /(?:str)?env\([^)]+\)|\$[\w-]+|@?[A-Za-z_]\w*/,
-    /[=!<>+-]=|\|?=c?|\*=?[+?cdn]*|\/\/|\]\??|[^]/,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-  'g',
-);
+const TOKENS = [
+  /\s+|#.*/y,
+  /"(?:[^"\\]|\\.)*"/y,
+  /\.\[|\.\.\.?|\."[^ "]+"\??|\.[^ ;{}:[\],|.()=\n!]+/y,
+  /-?(?:0[xX][\da-fA-F]+|\d+(?:\.\d+)?(?:[eE][-+]?\d+)?)/y,
+  /(?:str)?env\([^)]+\)|\$[\w-]+|@?[A-Za-z_]\w*/y,
+  /[=!<>+-]=|\|?=c?|\*=?[+?cdn]*|\/\/|\]\??/y,
+];
+
+interface Token {
+  readonly text: string;
+  readonly index: number;
+}
+
+/** Any other character is a token of its own. */
+function tokensOf(program: string): Token[] {
+  const tokens: Token[] = [];
+  for (let index = 0; index < program.length;) {
+    let text: string | undefined;
+    for (const pattern of TOKENS) {
+      pattern.lastIndex = index;
+      text ??= pattern.exec(program)?.[0];
+    }
+    text ??= program.charAt(index);
+    if (!/^[\s#]/.test(text)) tokens.push({ text, index });
+    index += text.length;
+  }
+  return tokens;
+}
 
 const PRECEDENCE = [', ;', ':', 'and or', '|', 'ireduce', '= |= += -= as ref == != < <= > >=', '* *= / % + - //'].map(
   (level) => level.split(' '),
@@ -39,9 +55,7 @@ const PRECEDENCE = [', ;', ':', 'and or', '|', 'ireduce', '= |= += -= as ref == 
 const ASSIGNMENT = PRECEDENCE.findIndex((level) => level.includes('='));
 const NOT_SIMULATED =
   `alias anchor arraytomap collect column formatdatetime fromcsv fromprops fromtsv fromunix fromxml line
-  loadbase64 loadprops loadxml pivot shuffle toprops tounix toxml tz withdtf @csvd @urid @props @propsd @tsvd @xml @xmld`.split(
-    /\s+/,
-  );
+  loadbase64 loadprops loadxml pivot shuffle tounix toxml tz withdtf @csvd @urid @propsd @tsvd @xml @xmld`.split(/\s+/);
 
 /** yq accepts `split_doc` as well as `splitDoc`, and likewise for most names. */
 const nameOf = (token: string): string => token.replaceAll('_', '').toLowerCase();
@@ -51,12 +65,14 @@ export function parse(text: string, takesArgument: TakesArgument): Expression {
 }
 
 class Parser {
-  readonly #tokens: readonly RegExpExecArray[];
+  readonly #text: string;
+  readonly #tokens: readonly Token[];
   readonly #takesArgument: TakesArgument;
   #at = 0;
 
   constructor(text: string, takesArgument: TakesArgument) {
-    this.#tokens = [...text.matchAll(TOKEN)].filter(([token]) => !/^[\s#]/.test(token));
+    this.#text = text;
+    this.#tokens = tokensOf(text);
     this.#takesArgument = takesArgument;
   }
 
@@ -67,11 +83,11 @@ class Parser {
   }
 
   get #next(): string {
-    return this.#tokens[this.#at]?.[0] ?? '';
+    return this.#tokens[this.#at]?.text ?? '';
   }
 
   #take(): string {
-    return this.#tokens[this.#at++]?.[0] ?? '';
+    return this.#tokens[this.#at++]?.text ?? '';
   }
 
   #unexpected(): never {
@@ -80,7 +96,7 @@ class Parser {
     if (NOT_SIMULATED.includes(name)) throw new NotSimulated(`the operator ${this.#next}`);
     if (token === undefined || !/^[@A-Za-z_?'\\]/.test(this.#next) || this.#takesArgument(name) !== undefined)
       throw new YqError('bad expression, please check expression syntax');
-    throw new YqError(`1:${token.index + 1}: invalid input text ${JSON.stringify(token.input.slice(token.index))}`);
+    throw new YqError(`1:${token.index + 1}: invalid input text ${JSON.stringify(this.#text.slice(token.index))}`);
   }
 
   #binary(lowest = 0, depth = 0): Expression {

@@ -15,7 +15,7 @@ export const PROPERTIES: Readonly<Record<string, Property>> = {
   comments: {
     write(node, value) {
       if (value !== '') throw new NotSimulated('assigning text to comments');
-      Object.assign(node, { comment: null, commentBefore: null, header: '', footer: '' });
+      Object.assign(node, { comment: null, commentBefore: null, commentAfter: null, header: '', footer: '' });
     },
   },
   footcomment: {

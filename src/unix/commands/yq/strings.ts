@@ -4,6 +4,7 @@ import { joined } from '../../../lib/limits.ts';
 import { goRegexpOf, type Match, type Regexp } from '../../../lib/regexp.ts';
 import { formatted } from '../jq/functions.ts';
 import { readDocument } from './documents.ts';
+import { propertiesText, table } from './flat-formats.ts';
 import {
   amend,
   at,
@@ -18,8 +19,8 @@ import {
   string,
   typeOf,
   YqError,
+  type Node,
 } from './nodes.ts';
-import type { Node } from './nodes.ts';
 import { split } from './operators.ts';
 import { partsOf, type Expression } from './parser.ts';
 import { jsonText, yamlText } from './print.ts';
@@ -110,23 +111,6 @@ function fromBase64(text: string): string {
   return base64ToText(padded);
 }
 
-/** A list of scalars is one row. A list of maps has a row of names first. */
-function table(node: Node, separator: string): string {
-  if (node.kind === 'scalar') return node.text;
-  if (node.kind !== 'seq') throw new YqError(`csv encoding only works for arrays, got: ${node.tag}`);
-  const cell = ({ kind, tag, text }: Node): string => {
-    if (kind !== 'scalar') throw new YqError(`csv encoding only works for arrays of scalars, got: ${tag}`);
-    return /^\s|["\n]/.test(text) || text.includes(separator) ? `"${text.replaceAll('"', '""')}"` : text;
-  };
-  const [first] = node.items;
-  const names = first?.items.flatMap(({ key }) => key ?? []) ?? [];
-  const valuesOf = ({ items }: Node): Node[] =>
-    names.map(({ text }) => items.find(({ key }) => key?.text === text) ?? string(''));
-  let rows = first?.kind === 'seq' ? node.items.map(({ items }) => items) : [node.items];
-  if (first?.kind === 'map') rows = [names, ...node.items.map(valuesOf)];
-  return rows.map((row) => row.map(cell).join(separator)).join('\n');
-}
-
 /** Each stretch between single quotes is quoted from its first unsafe character on. */
 const shellQuoted = (text: string): string =>
   text.replace(/'|[^\w@%+=:,./'-][^']*/g, (part) => (part === "'" ? "\\'" : `'${part}'`));
@@ -148,6 +132,7 @@ export const TEXT_FUNCTIONS: Operators = {
   '@csv': toCsv,
   '@json': encoding((node) => jsonText(node, 0)),
   '@jsond': decode,
+  '@props': encoding(propertiesText),
   '@sh': converting(shellQuoted),
   '@tsv': toTsv,
   '@uri': converting((text) => formatted('uri', text).replaceAll('%20', '+')),
@@ -165,6 +150,7 @@ export const TEXT_FUNCTIONS: Operators = {
     if (isNumber(scalar(node.text))) return at(node, scalar(node.text));
     throw new YqError(`cannot convert node value [${node.text}] of tag ${node.tag} to number`);
   }),
+  toprops: encoding(propertiesText),
   tostring: each((node) => at(node, { ...string(textOf(node)), ...(node.tag !== '!!str' && { style: 'double' }) })),
   totsv: toTsv,
   toyaml: toYaml,

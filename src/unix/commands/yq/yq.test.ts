@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { runScript } from '../../shell/run-script.testing.ts';
 
-/** A script that writes the input files, and then commands with what the real yq 4.53 prints. */
+/** A script that writes the input files, and then commands with what the real yq prints. */
 const [files = '', ...cases] = readFileSync(new URL('yq.txt', import.meta.url), 'utf8').split('====\n');
 
 it.each(cases.map((each) => each.split('\n----\n')))('%s', async (line = '', expected = '') => {
@@ -10,10 +10,28 @@ it.each(cases.map((each) => each.split('\n----\n')))('%s', async (line = '', exp
   expect(out + err).toBe(expected);
 });
 
-// The real yq prints aliases without their anchors here, writes through them, and leaves `on` for kubectl to read as true.
+/** A document, and then expressions with their results in the real yq 4.44.3. */
+const [document = '', table = ''] = readFileSync(new URL('expressions.txt', import.meta.url), 'utf8').split('====\n');
+const rows = table.trimEnd().split('\n');
+
+it.each(rows.map((row) => row.split(/ {2}→ ?/)))('evaluates %s', async (expression = '', expected = '') => {
+  const { out, err, code } = await runScript(`echo '${document}' | yq -o json -I0 '${expression}'`);
+  expect([out.trimEnd().replaceAll('\n', ' '), err, code]).toEqual([expected, '', 0]);
+});
+
+it.each([
+  [`yq 'if .a == "9" then .z = 0644 else . end' o.yaml`, 'a: "9" # nine\nz: 0644\nl:\n  - y\n'],
+  [`yq '{a}' o.yaml`, 'a: "9"\n'],
+  [`yq '.a | startswith("9")' o.yaml`, 'true\n'],
+  [`yq ea '[.a] | add' m.yaml`, '3\n'],
+])('runs %s as jq, with a warning', async (line, out) => {
+  const err = expect.stringMatching(/^yq: Kubarium ran this expression as jq.*\n$/) as string;
+  expect(await runScript(files + line)).toMatchObject({ out, err, code: 0 });
+});
+
+// The real yq prints aliases without their anchors here, and leaves `on` for kubectl to read as true.
 it.each([
   [`yq .use a.yaml`, 'a: "1"\nb: [1, 2, {x: yes}]\n'],
-  [`yq '.use.a = "2" | [.base.a, .use.a]' a.yaml`, '- "1"\n- "2"\n'],
   [`yq -n '.a = "on"'`, 'a: "on"\n'],
   [`printf 'a: 1.0\\nb: [x]\\n' | yq '.c = (.b | length)'`, 'a: 1.0\nb: [x]\nc: 1\n'],
 ])('keeps the meaning in %s', async (line, out) => {
@@ -27,7 +45,9 @@ it.each([
   [`yq -n 'repeat("x" * 100000)'`, /limit of 32 MiB/],
   [`yq ea '${'1 + '.repeat(900)}1' m.yaml`, /limit of 500 levels/],
   [`yq -i '.a | error' o.yaml || cat o.yaml >&2`, /^Error: 9\na: "9" # nine/],
-  [`yq 'explode(.)' o.yaml`, /does not simulate the function explode/],
+  [`yq to_xml o.yaml`, /does not simulate the operator to_xml/],
+  [`S='eval(strenv(S))' yq -n 'eval(strenv(S))'`, /limit of 500 levels/],
+  [`yq -n '.[99999999] = 1'`, /limit of/],
   [`printf 'a: [1, # one\\n2]\\n' | yq .`, /drops the comments/],
 ])('reports trouble %#', async (line, message) => {
   expect((await runScript(files + line)).err).toMatch(message);

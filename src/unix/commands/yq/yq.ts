@@ -10,7 +10,7 @@ import { refuse } from '../refuse.ts';
 import { parseJq } from './as-jq.ts';
 import { readFile, readStream } from './documents.ts';
 import { evaluate, parseYq } from './evaluate.ts';
-import { amend, budget, isTrue, NotSimulated, RaisedError, sourceOf, YqError, type Node } from './nodes.ts';
+import { amend, budget, isTrue, NotSimulated, plain, RaisedError, sourceOf, YqError, type Node } from './nodes.ts';
 import type { Expression } from './parser.ts';
 import { prettify, printed, type Format } from './print.ts';
 
@@ -22,6 +22,8 @@ interface Call {
   readonly together: boolean;
   readonly readsJson: boolean;
   readonly format: Format;
+  /** The expression of `--split-exp`. */
+  readonly splitName: string | undefined;
 }
 
 interface Input {
@@ -32,12 +34,16 @@ interface Input {
 interface Outcome {
   /** After an error, the results of the earlier documents. */
   readonly output: string;
+  /** With `--split-exp`, the results go to these files instead. */
+  readonly parts: readonly (readonly [name: string, text: string])[];
   readonly matches: boolean;
   readonly warnings: readonly string[];
   /** The expression was parsed. */
   readonly hasStarted: boolean;
   readonly error?: Error;
 }
+
+const LANGUAGES = ['yaml', 'json', 'csv', 'tsv', 'props'] as const;
 
 const isMistake = (error: unknown): error is Error =>
   [YqError, RaisedError, NotSimulated, YamlError, SyntaxError, SyntaxProblem, JqError].some(
@@ -55,9 +61,12 @@ export const yq: Command = checked('yq', async (task) => {
     const [target = '-'] = call.files;
     if (call.flags.has('i') && target === '-')
       throw new YqError('write in place flag only applicable when giving an expression and at least one file');
-    const { output, matches, warnings, error } = await runAsYqOrJq(task, call, await readInputs(task, call));
+    if (call.flags.has('i') && call.splitName !== undefined)
+      throw new YqError('write in place cannot be used with split file');
+    const { output, parts, matches, warnings, error } = await runAsYqOrJq(task, call, await readInputs(task, call));
     for (const warning of warnings) await task.printError(`yq: ${warning}\n`);
-    if (!call.flags.has('i')) await task.print(output);
+    for (const [name, text] of parts) task.fs.write(task.path(name), text);
+    if (!call.flags.has('i') && parts.length === 0) await task.print(output);
     if (error !== undefined) throw error;
     if (call.flags.has('e') && !matches) throw new YqError('no matches found');
     if (call.flags.has('i')) task.fs.write(task.path(target), output);
@@ -71,29 +80,46 @@ export const yq: Command = checked('yq', async (task) => {
 });
 
 function readCall(task: Task): Call {
-  const { flags, values, operands } = parseOptions(task.argv.slice(1), 'ceijnMNPCV', 'opI');
-  if (['o', 'p'].some((letter) => /^=?[^=ajy]/.test(values.get(letter) ?? '')))
-    throw new NotSimulated('formats other than YAML and JSON');
+  const { flags, values, operands } = parseOptions(task.argv.slice(1), 'ceijnMNPCV', 'opIs');
+  const valueOf = (letter: string): string | undefined => values.get(letter)?.replace(/^=/, '');
+  const [input, output] = [languageOf(valueOf('p')), languageOf(valueOf('o'))];
+  if (input !== undefined && input !== 'yaml' && input !== 'json') throw new NotSimulated(`reading ${input}`);
   const unwrap = operands.findLast((word) => word.startsWith('--unwrapScalar'));
   const files = operands.filter((word) => !word.startsWith('--unwrapScalar'));
   const command = /^(?:e|ea|eval|eval-all)$/.test(files[0] ?? '') ? files.shift() : 'eval';
   // The expression may be missing: `yq file.yaml`.
   const [first = '-'] = files;
   const program = first === '-' || task.fs.kind(task.path(first)) === 'file' ? undefined : files.shift();
-  const named = (letter: string): string | undefined => /^=?([jy])/.exec(values.get(letter) ?? '')?.[1];
-  const isJsonFile = named('p') === undefined && /\.json$/i.test(files[0] ?? '');
-  const json = flags.has('j') || (named('o') ?? (isJsonFile ? 'j' : 'y')) === 'j';
-  const indent = (values.get('I') ?? '2').replace(/^=/, '');
+  const readsJson = input === undefined ? /\.json$/i.test(files[0] ?? '') : input === 'json';
+  const implied = readsJson && input === undefined ? 'json' : 'yaml';
+  const language = flags.has('j') ? 'json' : (output ?? implied);
+  const indent = valueOf('I') ?? '2';
   if (!/^\d\d?$/.test(indent)) throw new YqError(`invalid argument "${indent}" for "-I, --indent" flag`);
   const format: Format = {
-    json,
-    unwraps: unwrap === undefined ? !json : !unwrap.endsWith('=false'),
+    language,
+    unwraps: unwrap === undefined ? language !== 'json' : !unwrap.endsWith('=false'),
     indent: Number(indent),
     indentsLists: !flags.has('c'),
-    separates: !json && !flags.has('N'),
+    separates: language === 'yaml' && !flags.has('N'),
   };
   const together = command === 'ea' || command === 'eval-all';
-  return { flags, program: program ?? '.', files, together, readsJson: isJsonFile || named('p') === 'j', format };
+  return { flags, program: program ?? '.', files, together, readsJson, format, splitName: valueOf('s') };
+}
+
+/** Undefined for `auto`. */
+function languageOf(name = ''): Format['language'] | undefined {
+  if (/^(?:a|$)/.test(name)) return undefined;
+  if (name === 'yml') return 'yaml';
+  const language = LANGUAGES.find((each) => each.startsWith(name.replace('properties', 'props')));
+  if (language === undefined) throw new NotSimulated(`the format ${name}`);
+  return language;
+}
+
+/** The file that `--split-exp` names for a result. */
+function fileFor(result: Node, index: number, splitName: Expression, { format }: Call, task: Task): string {
+  const name = evaluate(splitName, [result], task, new Map([['index', plain(index)]]))[0]?.text ?? '';
+  const extension = { json: 'json', props: 'properties', yaml: 'yml', csv: 'yml', tsv: 'yml' }[format.language];
+  return /\.[a-z\d]+$/i.test(name) ? name : `${name}.${extension}`;
 }
 
 async function readInputs(task: Task, { flags, files }: Call): Promise<Input[]> {
@@ -132,11 +158,13 @@ async function runAsYqOrJq(task: Task, call: Call, inputs: readonly Input[]): Pr
 async function attempt(task: Task, call: Call, inputs: readonly Input[], parse: (text: string) => Expression) {
   let [output, matches, hasStarted] = ['', false, false];
   const warnings: string[] = [];
+  const parts: [string, string][] = [];
   let lastDocument: string | undefined;
   try {
     budget.renew();
     const program = parse(call.program);
     hasStarted = true;
+    const splitName = call.splitName === undefined ? undefined : parseYq(call.splitName);
     const roots = documentsOf(inputs, call, warnings);
     await task.pace(budget.renew());
     for (const batch of call.together ? [roots] : roots.map((root) => [root])) {
@@ -147,15 +175,17 @@ async function attempt(task: Task, call: Call, inputs: readonly Input[], parse: 
         const { fileIndex = 0, documentIndex = 0 } = sourceOf(result) ?? {};
         const document = `${fileIndex}/${documentIndex}`;
         const isNext = call.format.separates && document !== (lastDocument ?? document) && !text.startsWith('---\n');
-        output = limited(output + (isNext ? '---\n' : '') + text);
+        const part = isNext ? `---\n${text}` : text;
+        output = limited(output + part);
+        if (splitName) parts.push([fileFor(result, parts.length, splitName, call, task), part]);
         matches ||= isTrue(result);
         lastDocument = document;
       }
       await task.pace(budget.renew());
     }
-    return { output, matches, warnings, hasStarted };
+    return { output, parts, matches, warnings, hasStarted };
   } catch (error) {
     if (!isMistake(error)) throw error;
-    return { output, matches, warnings, hasStarted, error };
+    return { output, parts, matches, warnings, hasStarted, error };
   }
 }
