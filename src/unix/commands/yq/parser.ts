@@ -128,7 +128,7 @@ class Parser {
   #index(of: Expression): Expression {
     this.#at++;
     const start = this.#next === ':' && this.#take() ? expression('literal', [], '0') : undefined;
-    const keys = this.#next.startsWith(']') ? [] : [this.#binary()];
+    const keys = this.#next === '' || this.#next.startsWith(']') ? [] : [this.#binary()];
     const flags = this.#close(']').slice(1);
     const [range] = start === undefined ? keys : [expression(':', [start, ...keys])];
     if (range?.op === ':') return expression('|', [of, expression('slice', range.args)]);
@@ -142,7 +142,7 @@ class Parser {
 
   #enclosed(bracket: string): Expression[] {
     this.#at++;
-    const inner = bracket !== ')' && this.#next === bracket ? [] : [this.#binary()];
+    const inner = this.#next === '' || (bracket !== ')' && this.#next === bracket) ? [] : [this.#binary()];
     this.#close(bracket);
     return inner;
   }
