@@ -29,6 +29,11 @@ it.each([
   expect(await runScript(files + line)).toMatchObject({ out, err, code: 0 });
 });
 
+it('finishes an ireduce over thousands of items', async () => {
+  const { out } = await runScript(`seq 2500 | sed 's/^/- /' | yq '(.[] as $item ireduce ([]; . + [$item])) | length'`);
+  expect(out).toBe('2500\n');
+});
+
 // The real yq prints aliases without their anchors here, and leaves `on` for kubectl to read as true.
 it.each([
   [`yq .use a.yaml`, 'a: "1"\nb: [1, 2, {x: yes}]\n'],

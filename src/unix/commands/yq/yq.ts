@@ -1,4 +1,4 @@
-import { limited } from '../../../lib/limits.ts';
+import { limited, LimitError } from '../../../lib/limits.ts';
 import { YamlError } from '../../../lib/yaml/index.ts';
 import { SyntaxProblem } from '../jq/parser.ts';
 import { JqError } from '../jq/values.ts';
@@ -146,9 +146,18 @@ function documentsOf(inputs: readonly Input[], { together, readsJson }: Call, wa
 
 /** Scripts for Kubarium 0.10 may use jq's language, so an expression that fails in yq gets a second try. */
 async function runAsYqOrJq(task: Task, call: Call, inputs: readonly Input[]): Promise<Outcome> {
-  const outcome = await attempt(task, call, inputs, parseYq);
+  const asJq = (): Promise<Outcome> => attempt(task, call, inputs, (text) => parseJq(text, task));
+  const outcome = await attempt(task, call, inputs, parseYq).catch(async (error: unknown) => {
+    // yq copies its result at each turn of `ireduce`. jq shares it, so a long loop needs far fewer steps.
+    const second = error instanceof LimitError && call.program.includes('ireduce') ? await asJq() : undefined;
+    if (second === undefined || second.error !== undefined) throw error;
+    return {
+      ...second,
+      warnings: [...second.warnings, 'Kubarium ran this long ireduce as jq, to stay within its limits.'],
+    };
+  });
   if (outcome.error === undefined || (outcome.hasStarted && !(outcome.error instanceof YqError))) return outcome;
-  const second = await attempt(task, call, inputs, (text) => parseJq(text, task));
+  const second = await asJq();
   // If only jq can parse the expression, its error is the more useful one.
   if (second.error !== undefined) return !outcome.hasStarted && second.error instanceof JqError ? second : outcome;
   const warning = `Kubarium ran this expression as jq. It doesn't work in the real yq: ${outcome.error.message}`;
