@@ -4,6 +4,7 @@ import { define } from '../../definition.ts';
 import { qosClass } from '../../pods.ts';
 import type { Pod } from '../../types.gen.ts';
 import { validatePodCreate, validatePodStatusUpdate, validatePodUpdate } from '../../validation/pod.ts';
+import { copyAppArmorAnnotations } from './app-armor.ts';
 import { POD } from './kind.ts';
 import { mergedAffinity, mergedConstraints } from './label-keys.ts';
 import { podTable } from './table.ts';
@@ -28,6 +29,7 @@ export const podDefinition = define<Pod>({
         },
       ];
     }
+    copyAppArmorAnnotations(pod);
     const { affinity, topologySpreadConstraints } = pod.spec;
     if (affinity !== undefined) pod.spec.affinity = shared(mergedAffinity(affinity, pod));
     if (topologySpreadConstraints !== undefined)
