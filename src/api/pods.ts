@@ -47,10 +47,14 @@ export function isSidecar(container: Container): boolean {
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
-/** The pod's own resources count alone, if it has any. Models ComputePodQOS. */
+export function hasPodLevelResources({ resources }: PodSpec): boolean {
+  return Object.keys({ ...resources?.requests, ...resources?.limits }).length > 0;
+}
+
+/** The pod's own resources count alone, even if the field is empty. Models ComputePodQOS. */
 export function qosClass({ resources, containers = [], initContainers = [] }: PodSpec): QosClass {
-  const isPodLevel = Object.keys({ ...resources?.requests, ...resources?.limits }).length > 0;
-  const all = isPodLevel ? [resources] : [...containers, ...initContainers].map((container) => container.resources);
+  const all =
+    resources !== undefined ? [resources] : [...containers, ...initContainers].map((container) => container.resources);
   let any = false;
   let guaranteed = true;
   for (const { requests = {}, limits = {} } of all.map((each) => each ?? {})) {
@@ -104,7 +108,7 @@ function podAmounts(spec: PodSpec, side: 'requests' | 'limits'): Amounts {
   raiseTo(total, peak);
   for (const [resource, amount] of amountsOf(spec.resources?.[side])) total.set(resource, amount);
   for (const [resource, amount] of amountsOf(spec.overhead)) {
-    if (side === 'requests' || total.has(resource)) addTo(total, new Map([[resource, amount]]));
+    if (side === 'requests' || (total.get(resource)?.nanos ?? 0n) > 0n) addTo(total, new Map([[resource, amount]]));
   }
   return total;
 }
@@ -160,6 +164,8 @@ export function podLimits(spec: PodSpec): Record<string, number> {
 
 /** Requests for scores: a container without requests counts as 100m CPU and 200Mi memory. */
 export function nonZeroRequests(spec: PodSpec): { readonly cpu: number; readonly memory: number } {
+  // With Pod-level requests, only a resource that nothing requests gets the default.
+  const given = Object.keys(spec.resources?.requests ?? {}).length > 0 ? podRequests(spec) : {};
   const filled = (container: Container): Container => ({
     ...container,
     resources: {
@@ -172,7 +178,7 @@ export function nonZeroRequests(spec: PodSpec): { readonly cpu: number; readonly
     containers: (spec.containers ?? []).map(filled),
     initContainers: (spec.initContainers ?? []).map(filled),
   });
-  return { cpu: requests['cpu'] ?? 0, memory: requests['memory'] ?? 0 };
+  return { cpu: given['cpu'] ?? requests['cpu'] ?? 0, memory: given['memory'] ?? requests['memory'] ?? 0 };
 }
 
 const DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';

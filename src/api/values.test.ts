@@ -104,6 +104,8 @@ describe('pods', () => {
     };
     expect(podRequests(spec)).toEqual({ cpu: 450 });
     expect(nonZeroRequests({ containers: [{ name: 'a', image: 'i' }] })).toEqual({ cpu: 100, memory: 209_715_200 });
+    const podLevel = { resources: { requests: { memory: '1k' } }, containers: [container('a', '20m'), { name: 'b' }] };
+    expect(nonZeroRequests(podLevel)).toEqual({ cpu: 20, memory: 1000 });
   });
   it('have a quality-of-service class', () => {
     const full = { cpu: '1', memory: '1Gi' };

@@ -1,5 +1,5 @@
 // Models pkg/apis/core/v1/defaults.go for pods and pod templates.
-import { containerRequestAmounts } from '../pods.ts';
+import { containerRequestAmounts, hasPodLevelResources, podLimitAmounts } from '../pods.ts';
 import { formatQuantity } from '../quantity.ts';
 import type { Container, Pod, PodSpec, Probe, Volume } from '../types.gen.ts';
 import type { Mutable } from './mutable.ts';
@@ -86,10 +86,21 @@ export function defaultPod(pod: Mutable<Pod>): void {
     if (limits === undefined) continue;
     container.resources = { ...container.resources, requests: { ...limits, ...container.resources?.requests } };
   }
-  if (spec.resources !== undefined) defaultPodRequests(spec);
+  if (hasPodLevelResources(spec)) {
+    defaultHugePageLimits(spec);
+    defaultPodRequests(spec);
+  }
   spec.enableServiceLinks ??= true;
   if (spec.hostNetwork === true) hostPorts(spec);
   defaultPodSpec(spec);
+}
+
+/** A Pod that doesn't mention huge pages gets the total limits of its containers. Models defaultHugePagePodLimits. */
+function defaultHugePageLimits(spec: Mutable<PodSpec>): void {
+  const { resources, overhead: _, ...containers } = spec;
+  for (const [name, amount] of podLimitAmounts(containers))
+    if (resources !== undefined && name.startsWith('hugepages-') && resources.requests?.[name] === undefined)
+      resources.limits = { [name]: formatQuantity(amount), ...resources.limits };
 }
 
 /** A pod with limits requests what its containers request, or else its limits. Models setDefaultPodRequests. */

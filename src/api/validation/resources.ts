@@ -75,8 +75,8 @@ export function validatePodResources(spec: PodSpec, path: string): FieldErrors {
         errors.push(notSupported(`${path}.${list}[${name}]`, name, POD_RESOURCES));
   errors.push(...validateResources(resources, path));
   for (const [name, amount] of containerRequestAmounts(spec)) {
-    const request = resources.requests?.[name] ?? '0';
-    if (!POD_RESOURCES.includes(name) || amount.nanos <= parseQuantity(request).nanos) continue;
+    const request = resources.requests?.[name];
+    if (request === undefined || amount.nanos <= parseQuantity(request).nanos) continue;
     const text = `must be greater than or equal to aggregate container requests of ${formatQuantity(amount)}`;
     errors.push(invalid(`${path}.requests[${name}]`, request, text));
   }

@@ -71,7 +71,7 @@ async function valueOf(
   if (from.fieldRef !== undefined) return fieldValue(pod, from.fieldRef.fieldPath, facts);
   if (from.resourceFieldRef !== undefined) {
     const target = pod.spec.containers.find(({ name }) => name === from.resourceFieldRef?.containerName) ?? container;
-    return resourceValue(kubelet, target, from.resourceFieldRef.resource, from.resourceFieldRef.divisor);
+    return resourceValue(kubelet, pod, target, from.resourceFieldRef.resource, from.resourceFieldRef.divisor);
   }
   if (from.configMapKeyRef !== undefined) {
     const { name = '', key, optional } = from.configMapKeyRef;
@@ -135,15 +135,19 @@ export function fieldValue(pod: Pod, path: string, facts: PodFacts): string {
   return value;
 }
 
-/** The default limit is the node's allocatable amount. */
+/** The default limit is the Pod's, or else the node's allocatable amount. */
 export function resourceValue(
   kubelet: Kubelet,
+  pod: Pod,
   container: Container,
   resource: string,
   divisor: string | undefined,
 ): string {
   const [kind = '', name = ''] = resource.split('.');
-  const listed = kind === 'limits' ? container.resources?.limits?.[name] : container.resources?.requests?.[name];
+  const listed =
+    kind === 'limits'
+      ? (container.resources?.limits?.[name] ?? pod.spec.resources?.limits?.[name])
+      : container.resources?.requests?.[name];
   const capacity = {
     cpu: kubelet.config.capacity.cpu,
     memory: kubelet.config.capacity.memory,

@@ -7,7 +7,10 @@ export function evictionMessage({ resource, threshold, available }: Shortage, ca
   const amount = (value: number): string => (resource === 'pids' ? String(value) : binary(value));
   let message = `The node was low on resource: ${resource}. Threshold quantity: ${amount(threshold)}, available: ${amount(available)}. `;
   if (resource === 'pids') return message;
-  const { containers, initContainers = [] } = candidate.pod.spec;
+  const { containers, initContainers = [], resources } = candidate.pod.spec;
+  const podRequest = resources?.requests?.[resource];
+  if (podRequest !== undefined)
+    message += `Pod ${candidate.pod.metadata.name} was using ${binary(candidate.stats.memory)}, request is ${podRequest}, has larger consumption of ${resource}. `;
   for (const { name, used } of containerUsages(candidate, resource)) {
     const container = [...containers, ...initContainers].find((each) => each.name === name);
     const request = container?.resources?.requests?.[resource] ?? '0';

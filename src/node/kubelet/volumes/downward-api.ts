@@ -34,7 +34,7 @@ export function downwardFiles(
       return fieldValue(pod, fieldRef.fieldPath, { podIp: '', hostIp: kubelet.config.nodeIp });
     const container = allContainers(pod).find(({ name }) => name === resourceFieldRef?.containerName);
     if (container === undefined) return '';
-    return resourceValue(kubelet, container, resourceFieldRef?.resource ?? '', resourceFieldRef?.divisor);
+    return resourceValue(kubelet, pod, container, resourceFieldRef?.resource ?? '', resourceFieldRef?.divisor);
   };
   return new Map(items.map((item) => [item.path, { text: textOf(item), mode: item.mode ?? defaultMode }]));
 }
