@@ -10,6 +10,7 @@ type Amounts = readonly [cpuRequest: number, cpuLimit: number, memoryRequest: nu
 
 const guaranteed = (cpu: number, memory: number): Amounts => [cpu, cpu, memory, memory];
 const THREE = [guaranteed(20, 35), guaranteed(22, 37), guaranteed(24, 39)];
+const SLEEPER = { name: 'c1', image: 'registry.k8s.io/e2e-test-images/busybox:1.37.0-1', command: ['sleep', '1d'] };
 /** runc's weights for these requests. */
 const WEIGHTS: Readonly<Record<number, number>> = {
   0: 1,
@@ -45,16 +46,21 @@ const exec = (line: string, container = 'c1'): Promise<string> =>
 async function create(all: readonly Amounts[], more: object = {}): Promise<void> {
   const containers = containersOf(all).map((container) => ({
     ...container,
-    image: 'registry.k8s.io/e2e-test-images/busybox:1.37.0-1',
+    image: SLEEPER.image,
     command: ['/bin/sh', '-c', 'grep Cpus_allowed_list /proc/self/status | cut -f2 && sleep 1d'],
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
     ...more,
   }));
   const securityContext = { runAsNonRoot: true, runAsUser: 1000, seccompProfile: { type: 'RuntimeDefault' } };
-  const spec = { containers, securityContext, restartPolicy: 'OnFailure', terminationGracePeriodSeconds: 0 };
+  await start({ containers, securityContext });
+  await verify(all);
+}
+
+async function start(fields: object): Promise<void> {
+  const spec = { ...fields, restartPolicy: 'OnFailure', terminationGracePeriodSeconds: 0 };
   await cluster.save('pod.json', JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'resize' }, spec }));
   await cluster.type('kubectl delete pod resize --ignore-not-found; kubectl create -f pod.json');
-  await verify(all);
+  await cluster.type('kubectl wait --for=condition=Ready pod/resize');
 }
 
 async function patch(all: readonly Amounts[]): Promise<void> {
@@ -158,5 +164,21 @@ describe('the resize of a running pod', () => {
     const read = (path: string): Promise<string> =>
       cluster.type(`kubectl get --raw /api/v1/namespaces/default/pods/${path}`);
     expect(await read('resize/resize')).toBe(await read('resize'));
+  });
+
+  it('changes a sidecar', async () => {
+    const sidecar = (memory: number) => ({ name: 'proxy', resources: resourcesOf(guaranteed(20, memory)) });
+    await start({ initContainers: [{ ...SLEEPER, ...sidecar(35), restartPolicy: 'Always' }], containers: [SLEEPER] });
+    const body = JSON.stringify({ spec: { initContainers: [sidecar(40)] } });
+    await cluster.type(`kubectl patch pod resize --subresource resize -p '${body}'`);
+    const isResized = () => deepEqual(pod()?.status?.initContainerStatuses?.[0]?.resources, sidecar(40).resources);
+    expect(await cluster.runUntil(isResized, MINUTE)).toBe(true);
+    expect(await exec('cat /sys/fs/cgroup/memory.max', 'proxy')).toBe(`${40 * 1024 * 1024}\n`);
+  });
+
+  it("gives a container without a limit the Pod's limit through the downward API", async () => {
+    const env = [{ name: 'LIMIT', valueFrom: { resourceFieldRef: { resource: 'limits.memory', divisor: '1Mi' } } }];
+    await start({ resources: { limits: { memory: '50Mi' } }, containers: [{ ...SLEEPER, env }] });
+    expect(await exec('echo $LIMIT')).toBe('50\n');
   });
 });

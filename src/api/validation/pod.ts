@@ -4,7 +4,7 @@ import { deepEqual } from '../../lib/json.ts';
 import { dns1123Subdomain } from '../names.ts';
 import type { Container, NodeSelectorTerm, Pod, PodSpec, ResourceRequirements, Toleration } from '../types.gen.ts';
 import { POD } from '../kinds/pod/kind.ts';
-import { isMirrorPod, isSidecar, qosClass } from '../pods.ts';
+import { hasPodLevelResources, isMirrorPod, isSidecar, qosClass } from '../pods.ts';
 import type { FieldErrors } from './field.ts';
 import { complaints, forbiddenField, invalid } from './field.ts';
 import { dumpPodSpec, goDump } from './go-dump.ts';
@@ -245,37 +245,62 @@ const WHOLE = '[]';
 export function validatePodResize(next: Pod, old: Pod, release: KubernetesRelease): FieldErrors {
   const errors = [...validateObjectMetaUpdate(next, old), ...validatePodSpec(next.spec, 'spec')];
   errors.push(...validatePodFeatures(release, POD, next, old));
-  if (old.spec.resources !== undefined && !hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling'))
-    return [forbiddenField(WHOLE, 'pods with pod-level resources cannot be resized')];
   if (isMirrorPod(old)) return [forbiddenField(WHOLE, 'static pods cannot be resized')];
   if (old.spec.os?.name === 'windows') return [forbiddenField(WHOLE, 'windows pods cannot be resized')];
   if (qosClass(next.spec) !== qosClass(old.spec)) {
     const text = 'Pod QOS Class may not change as a result of resizing';
     errors.push(invalid('spec', next.status?.qosClass ?? '', text));
   }
+  if (hasPodLevelResources(old.spec) && !hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling')) {
+    const text =
+      'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled';
+    return [...errors, forbiddenField(WHOLE, text)];
+  }
   if (old.spec.resources !== undefined && next.spec.resources === undefined)
     errors.push(forbiddenField('spec.resources', 'pod-level resources cannot be removed'));
   else errors.push(...validateNoneRemoved(next.spec.resources, old.spec.resources, 'spec', 'pod-level resource'));
-  for (const list of ['initContainers', 'containers'] as const) {
-    old.spec[list]?.forEach((container, i) => {
-      const [path, resources] = [`spec.${list}[${i}]`, next.spec[list]?.[i]?.resources];
-      errors.push(...validateNoneRemoved(resources, container.resources, path, 'resource'));
-      if (list === 'containers' || isSidecar(container) || deepEqual(resources, container.resources)) return;
-      if (container.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer'))
+  if (!deepEqual(fixedPartOf(next.spec), fixedPartOf(old.spec)))
+    errors.push(forbiddenField('spec', 'only cpu and memory resources are mutable at pod-level'));
+  return [...errors, ...validateContainersResize(next.spec, old.spec, release)];
+}
+
+function validateContainersResize(next: PodSpec, old: PodSpec, release: KubernetesRelease): FieldErrors {
+  const pairsIn = (list: 'containers' | 'initContainers') =>
+    (old[list] ?? []).map((before, i) => ({ before, after: next[list]?.[i] ?? before, path: `spec.${list}[${i}]` }));
+  const [containers, initContainers] = [pairsIn('containers'), pairsIn('initContainers')];
+  const resizesAnyInit = hasFeature(release, 'InPlacePodVerticalScalingInitContainers');
+  const resizable = [...initContainers.filter(({ before }) => resizesAnyInit || isSidecar(before)), ...containers];
+  const errors = resizable.flatMap(({ before, after, path }) =>
+    validateNoneRemoved(after.resources, before.resources, path, 'resource'),
+  );
+  const changesFixedPart = (before: Container, after: Container): boolean =>
+    !deepEqual(fixedPartOf(before), fixedPartOf(after)) || !deepEqual(before.resizePolicy, after.resizePolicy);
+  if (containers.some(({ before, after }) => changesFixedPart(before, after)))
+    errors.push(forbiddenField('spec', 'only cpu and memory resources are mutable'));
+  for (const { before, after, path } of initContainers) {
+    if (deepEqual(before, after)) continue;
+    if (resizesAnyInit) {
+      if (changesFixedPart(before, after))
+        errors.push(forbiddenField(path, 'only cpu and memory resources for init or sidecar containers are mutable'));
+      if (!isSidecar(before) && before.resizePolicy?.some(({ restartPolicy }) => restartPolicy === 'RestartContainer'))
         errors.push(
           forbiddenField(
             path,
             'non-sidecar init containers with a resize policy of RestartContainer cannot be resized',
           ),
         );
-    });
-  }
-  const bare = ({ containers, initContainers = [] }: PodSpec): Container[] =>
-    [...initContainers, ...containers].map((container) => ({ ...container, resources: {} }));
-  if (!deepEqual(bare(next.spec), bare(old.spec))) {
-    errors.push(forbiddenField('spec', 'only cpu and memory resources are mutable'));
+    } else if (!isSidecar(before)) {
+      errors.push(forbiddenField('spec', 'resources for non-sidecar init containers are immutable'));
+    } else if (changesFixedPart(before, after)) {
+      errors.push(forbiddenField('spec', 'only cpu and memory resources for sidecar containers are mutable'));
+    }
   }
   return errors;
+}
+
+/** The resources that a resize can't change. */
+function fixedPartOf({ resources }: Pick<Container, 'resources'>): unknown {
+  return [resources?.requests, resources?.limits].map(({ cpu: _, memory: __, ...others } = {}) => others);
 }
 
 function validateNoneRemoved(

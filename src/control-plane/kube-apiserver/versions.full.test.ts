@@ -185,7 +185,7 @@ describe('validation', () => {
     };
     const path = `${CORE}/pods/sized/resize`;
     await create(older, `${CORE}/pods`, sized('1'));
-    expect(await patch(older, path, sized('2'))).toContain('cannot be resized');
+    expect(await patch(older, path, sized('2'))).toContain('resize of pods with pod-level resources is forbidden');
     expect(await patch(newer, path, sized('2'))).toBe('ok');
     expect((await newer.call('GET', path)).body).toMatchObject(sized('2'));
     expect(await patch(newer, path, { spec: { resources: null } })).toContain('pod-level resources cannot be removed');

@@ -123,7 +123,7 @@ function promisedBefore(release: KubernetesRelease, pod: Pod): Amounts | undefin
 }
 
 function resizableAmounts(release: KubernetesRelease, spec: PodSpec): Amounts {
-  const init = hasFeature(release, 'InPlacePodVerticalScalingInitContainers') ? (spec.initContainers ?? []) : [];
+  const init = resizableInitContainers(release, { spec });
   const amounts = new Map([...init, ...spec.containers].map(({ name, resources }) => [name, resources]));
   if (hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling')) amounts.set(POD_LEVEL, spec.resources);
   return amounts;
@@ -213,7 +213,7 @@ function withResources(pod: Pod, amounts: Amounts): Pod {
   return { ...pod, spec: { ...spec, containers, ...(initContainers && { initContainers }) } };
 }
 
-function resizableInitContainers(release: KubernetesRelease, { spec }: Pod): readonly Container[] {
+function resizableInitContainers(release: KubernetesRelease, { spec }: Pick<Pod, 'spec'>): readonly Container[] {
   const { initContainers = [] } = spec;
   return hasFeature(release, 'InPlacePodVerticalScalingInitContainers')
     ? initContainers

@@ -58,11 +58,9 @@ const BY_SUBRESOURCE: Readonly<Record<string, UpdateRules>> = {
   resize: {
     prepare(kind, next, current, release) {
       const [wanted, { containers, initContainers }] = [asPod(next).spec, asPod(current).spec];
-      const resizesInit =
-        initContainers !== undefined && hasFeature(release, 'InPlacePodVerticalScalingInitContainers');
       const change = {
         containers: resized(containers, wanted.containers),
-        ...(resizesInit && { initContainers: resized(initContainers, wanted.initContainers ?? []) }),
+        ...(initContainers && { initContainers: resized(initContainers, wanted.initContainers ?? []) }),
         ...(hasFeature(release, 'InPlacePodLevelResourcesVerticalScaling') && { resources: wanted.resources }),
       };
       return prepareForUpdate(kind, withoutUndefined(withSpec(next, current, change)), current);
@@ -77,7 +75,9 @@ export function rulesOfUpdate(subresource: string): UpdateRules {
 }
 
 function withSpec(next: KubeObject, current: KubeObject, change: Partial<Pod['spec']>): KubeObject {
-  return withMember({ ...current, metadata: next.metadata }, 'spec', { ...asPod(current).spec, ...change });
+  const { labels, annotations, finalizers, ownerReferences } = current.metadata;
+  const { metadata } = withMetadata(next, { labels, annotations, finalizers, ownerReferences });
+  return withMember({ ...current, metadata }, 'spec', { ...asPod(current).spec, ...change });
 }
 
 function resized(current: readonly Container[], next: readonly Container[]): Container[] {

@@ -32,7 +32,7 @@ import { respondForm } from './read.ts';
 import { rulesOfUpdate } from './update-rules.ts';
 import { validatePrivileged } from './privileged.ts';
 import { hasFeature } from '../../../api/features.ts';
-import { RESOURCE_CLAIM } from '../../../api/kinds/index.ts';
+import { POD, RESOURCE_CLAIM } from '../../../api/kinds/index.ts';
 
 export interface UpdatePlan {
   readonly namespace: string;
@@ -310,8 +310,9 @@ class Update {
   #warn(object: KubeObject, old?: KubeObject): void {
     if (this.#warned) return;
     const { kind } = this.#resource;
-    const texts =
-      old === undefined || specChanged(object, old) ? warningsFor(kind, object, false, this.#server.release) : [];
+    // Kubernetes doesn't repeat a Pod's warnings on updates, because the fields concerned are immutable.
+    const isChecked = old === undefined || (kind !== POD && specChanged(object, old));
+    const texts = isChecked ? warningsFor(kind, object, false, this.#server.release) : [];
     const added =
       old !== undefined &&
       this.#plan.subresource === '' &&
