@@ -95,8 +95,7 @@ function appArmorProfile(): Check {
     const who = [...setters, ...(forbidden.length === 0 ? [] : [plural(forbidden.length, 'annotation')])];
     return {
       reason: plural(all.length, 'forbidden AppArmor profile'),
-      // Upstream does not escape quotes here.
-      detail: `${who.join(' and ')} must not set AppArmor profile type to ${all.map((each) => `"${each}"`).join(', ')}`,
+      detail: `${who.join(' and ')} must not set AppArmor profile type to ${quoted(all)}`,
     };
   };
 }
@@ -149,15 +148,15 @@ function hostsOfProbes(): Check {
   const hostsOf = ({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] =>
     [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
       .flatMap((handler) => [handler?.httpGet?.host ?? '', handler?.tcpSocket?.host ?? ''])
-      .filter((host) => !['', '127.0.0.1', '::1'].includes(host));
+      .filter((host) => host !== '');
   return (spec) => {
-    const names = namesOf(spec, (container) => hostsOf(container).length > 0);
+    const names = sortedStrings(namesOf(spec, (container) => hostsOf(container).length > 0));
     if (names.length === 0) return undefined;
     const hosts = sortedStrings(new Set(containersOf(spec).flatMap(hostsOf)));
-    const what = plural(hosts.length, 'hostProbeOrHostLifecycle', 'hostProbesOrHostLifecycles');
+    const reason = 'probe or lifecycle host';
     return {
-      reason: 'hostProbesOrHostLifecycle',
-      detail: `${listed(names)} ${plural(names.length, 'uses', 'use')} ${what} ${quoted(hosts)}`,
+      reason,
+      detail: `${listed(names)} ${plural(names.length, 'uses', 'use')} ${listed(hosts, reason)}`,
     };
   };
 }
@@ -235,7 +234,7 @@ function sysctls(allowed: readonly string[]): Check {
   return ({ securityContext }) => {
     const names = (securityContext?.sysctls ?? []).map(({ name }) => name).filter((name) => !allowed.includes(name));
     if (names.length === 0) return undefined;
-    return { reason: plural(names.length, 'forbidden sysctl'), detail: names.join(', ') };
+    return { reason: 'forbidden sysctls', detail: names.join(', ') };
   };
 }
 

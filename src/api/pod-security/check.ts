@@ -1,5 +1,4 @@
 // Shared parts of the checks. Models pod-security-admission/policy: helpers.go and visitor.go.
-import { quote } from '../status.ts';
 import type { Container, ObjectMeta, PodSecurityContext, PodSpec, SecurityContext } from '../types.gen.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
@@ -34,8 +33,9 @@ export function plural(count: number, singular: string, many = `${singular}s`): 
   return count === 1 ? singular : many;
 }
 
+/** Upstream escapes nothing here. */
 export function quoted(items: Iterable<string>): string {
-  return [...items].map(quote).join(', ');
+  return [...items].map((item) => `"${item}"`).join(', ');
 }
 
 /** `containers "a", "b"` */

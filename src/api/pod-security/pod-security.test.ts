@@ -37,6 +37,7 @@ describe('the level "baseline"', () => {
       'seccompProfile (pod must not set securityContext.seccompProfile.type to "Unconfined")',
       { securityContext: { seccompProfile: { type: 'Unconfined' } } },
     ],
+    ['forbidden sysctls (kernel.msgmax)', { securityContext: { sysctls: [{ name: 'kernel.msgmax', value: '1' }] } }],
     [
       'forbidden sysctls (kernel.msgmax, net.core.somaxconn)',
       { securityContext: { sysctls: ['kernel.msgmax', 'net.core.somaxconn'].map((name) => ({ name, value: '1' })) } },
@@ -48,10 +49,10 @@ describe('the level "baseline"', () => {
   ])('forbids: %s', (text, spec) => expect(problems(BASELINE, spec)).toBe(text));
 
   it('allows what only later versions forbid', () => {
-    const spec = { containers: [{ name: 'a', livenessProbe: { tcpSocket: { host: '10.0.0.1', port: 80 } } }] };
+    const spec = { containers: [{ name: 'a', livenessProbe: { tcpSocket: { host: '127.0.0.1', port: 80 } } }] };
     expect(problems({ level: 'baseline', version: 33 }, spec)).toBe('');
     expect(problems({ level: 'baseline', version: 34 }, spec)).toBe(
-      'hostProbesOrHostLifecycle (container "a" uses hostProbeOrHostLifecycle "10.0.0.1")',
+      'probe or lifecycle host (container "a" uses probe or lifecycle host "127.0.0.1")',
     );
   });
 

@@ -24,7 +24,7 @@ export function showStandard({ level, version }: Standard): string {
   return `${level}:${version === undefined ? 'latest' : `v1.${version}`}`;
 }
 
-export function isSameStandard(a: Standard, b: Standard): boolean {
+function isSameStandard(a: Standard, b: Standard): boolean {
   return a.level === b.level && a.version === b.version;
 }
 
@@ -68,6 +68,20 @@ export function policyOfLabels(
   const read = readPolicy(values, defaults, (key) => `metadata.labels[${LABEL}${key}]`);
   const { enforce, warn } = read.policy;
   // Without a label of its own, the warning follows the stricter policy.
-  if (values['warn'] !== undefined || values['enforce'] === undefined || !isStricter(enforce, warn)) return read;
-  return { ...read, policy: { ...read.policy, warn: enforce } };
+  if (values['warn'] !== undefined || values['enforce'] !== enforce.level || !isStricter(enforce, warn)) return read;
+  const { version } = values['warn-version'] === undefined ? enforce : warn;
+  return { ...read, policy: { ...read.policy, warn: { level: enforce.level, version } } };
+}
+
+/** What the labels of an exempt namespace ask for in vain, such as `enforce=baseline:latest`. Undefined if they change nothing. */
+export function ignoredPolicy(labels: Readonly<Record<string, string>>, defaults: Policy): string | undefined {
+  const { policy } = policyOfLabels(labels, defaults);
+  const limiting = MODES.filter((mode) => policy[mode].level !== 'privileged');
+  const isDefault = (mode: Mode): boolean =>
+    limiting.includes(mode) ? isSameStandard(policy[mode], defaults[mode]) : defaults[mode].level === 'privileged';
+  if (limiting.length === 0 || MODES.every(isDefault)) return undefined;
+  return limiting
+    .filter((mode) => `${LABEL}${mode}` in labels || `${LABEL}${mode}-version` in labels)
+    .map((mode) => `${mode}=${showStandard(policy[mode])}`)
+    .join(', ');
 }

@@ -51,6 +51,12 @@ it("applies the server's defaults and exemptions", async () => {
   );
   expect((await createPod(harness, 'default', 'ci')).status).toBe(201);
   expect((await createPod(harness, 'tools', 'ann')).status).toBe(201);
+  const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
+  const headers = { 'content-type': 'application/merge-patch+json' };
+  const labelled = await harness.call('PATCH', '/api/v1/namespaces/tools', { metadata: { labels } }, headers);
+  expect(labelled.headers['warning']).toContain(
+    'is exempt from Pod Security, and the policy (enforce=restricted:v1.34) will be ignored',
+  );
 });
 
 it('refuses a wrong configuration', async () => {
@@ -67,4 +73,12 @@ it.each([
 ])('warns in a namespace with %j about pods that are not %s', (modes, level) => {
   const labels = Object.entries(modes).map(([mode, value]) => [`pod-security.kubernetes.io/${mode}`, value]);
   expect(policyOfLabels(Object.fromEntries(labels), NO_POLICY).policy.warn.level).toBe(level);
+});
+
+it('keeps a pinned version of the warning when its level follows the enforced one', () => {
+  const labels = {
+    'pod-security.kubernetes.io/enforce': 'baseline',
+    'pod-security.kubernetes.io/warn-version': 'v1.30',
+  };
+  expect(policyOfLabels(labels, NO_POLICY).policy.warn).toEqual({ level: 'baseline', version: 30 });
 });

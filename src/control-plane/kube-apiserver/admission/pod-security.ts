@@ -1,11 +1,11 @@
 // Models pod-security-admission/admission.
 import { NAMESPACE, POD } from '../../../api/kinds/index.ts';
 import type { Policy, Standard, Violation } from '../../../api/pod-security/index.ts';
-import { isSameStandard, isStricter, policyOfLabels, showStandard } from '../../../api/pod-security/policy.ts';
+import { ignoredPolicy, isStricter, policyOfLabels, showStandard } from '../../../api/pod-security/policy.ts';
 import { podTemplateOf } from '../../../api/pod-templates.ts';
 import { prefixOf } from '../../../api/scheme.ts';
 import { forbidden, internalError, invalid, quote } from '../../../api/status.ts';
-import type { Container, KubeObject, Pod, PodTemplateSpec } from '../../../api/types.gen.ts';
+import type { KubeObject, Pod, PodTemplateSpec } from '../../../api/types.gen.ts';
 import { causesOf } from '../../../api/validation/field.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import { sortedStrings } from '../../../lib/order.ts';
@@ -18,8 +18,6 @@ const loadChecks = loadOnce(() => import('../../../api/pod-security/index.ts'));
 
 /** Other subresources can change what the pod may do. */
 const HARMLESS = ['exec', 'attach', 'binding', 'eviction', 'log', 'portforward', 'proxy', 'status'];
-const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
-const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 const LABELS = 'pod-security.kubernetes.io/';
 /** The server checks a new policy against this many pods. */
 const MOST_PODS = 3000;
@@ -89,14 +87,24 @@ async function checkNamespace(
   old: KubeObject | undefined,
 ): Promise<void> {
   const { defaults, exemptions } = server.admissionConfiguration.podSecurity;
-  const { policy, errors } = policyOfLabels(asNamespace(object).metadata.labels ?? {}, defaults);
+  const { labels = {} } = asNamespace(object).metadata;
+  const { policy, errors } = policyOfLabels(labels, defaults);
   const before = old === undefined ? undefined : policyOfLabels(old.metadata.labels ?? {}, defaults);
   if (errors.length > 0 && !deepEqual(errors, before?.errors)) throw invalid(kind, name, causesOf(errors));
-  if (before === undefined || exemptions.namespaces.includes(name)) return;
-  const [{ enforce }, { enforce: earlier }] = [policy, before.policy];
-  if (isSameStandard(enforce, earlier) || enforce.level === 'privileged') return;
-  if (enforce.version === earlier.version && !isStricter(enforce, earlier)) return;
-  warnings.push(...(await warningsOfPods(server, name, enforce, exemptions.runtimeClasses)));
+  if (before !== undefined && !mayRejectMore(policy.enforce, before.policy.enforce)) return;
+  if (exemptions.namespaces.includes(name)) {
+    const ignored = ignoredPolicy(labels, defaults);
+    if (ignored !== undefined)
+      warnings.push(
+        `namespace ${quote(name)} is exempt from Pod Security, and the policy (${ignored}) will be ignored`,
+      );
+  } else if (before !== undefined) {
+    warnings.push(...(await warningsOfPods(server, name, policy.enforce, exemptions.runtimeClasses)));
+  }
+}
+
+function mayRejectMore(standard: Standard, earlier: Standard): boolean {
+  return standard.level !== 'privileged' && (standard.version !== earlier.version || isStricter(standard, earlier));
 }
 
 /** Pods that violate the new policy continue to run. */
@@ -137,22 +145,12 @@ async function warningsOfPods(
   ];
 }
 
-/** Whether an update may change the verdict. */
+/** An update is checked only if it adds a container or changes an image. */
 function isSignificant(pod: Pod, old: Pod): boolean {
-  return !deepEqual(imagesOf(pod), imagesOf(old)) || !deepEqual(profilesOf(pod), profilesOf(old));
+  return !deepEqual(imagesOf(pod), imagesOf(old));
 }
 
-function allContainers({ spec }: Pod): readonly (readonly Container[])[] {
-  return [spec.initContainers ?? [], spec.containers, spec.ephemeralContainers ?? []];
-}
-
-function imagesOf(pod: Pod): unknown {
-  return allContainers(pod).map((containers) => containers.map(({ image }) => image ?? ''));
-}
-
-function profilesOf(pod: Pod): unknown {
-  const { annotations = {} } = pod.metadata;
-  return [SECCOMP_POD, ...allContainers(pod).flatMap((each) => each.map(({ name }) => SECCOMP_CONTAINER + name))].map(
-    (key) => annotations[key] ?? '',
-  );
+function imagesOf({ spec: { initContainers = [], containers, ephemeralContainers = [] } }: Pod): unknown {
+  const all = [...initContainers, ...containers, ...ephemeralContainers];
+  return Object.fromEntries(all.map(({ name, image = '' }) => [name, image]));
 }
