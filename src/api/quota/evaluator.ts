@@ -13,7 +13,7 @@ export interface Evaluator {
   /** Whether the objects of this kind use a resource. */
   counts(resource: string): boolean;
   /** Whether the API server checks the quota during this request. */
-  handles(operation: string, subresource: string): boolean;
+  handles(operation: string, subresource: string, object: KubeObject, old: KubeObject | undefined): boolean;
   /** `now`: microseconds. */
   usage(object: KubeObject, now: number): Usage;
   /** Absent: a quota with scopes never covers the kind. */

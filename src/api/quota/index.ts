@@ -1,13 +1,16 @@
 // Models pkg/quota/v1/install and evaluator/core/registry.go.
+import { groupResource } from '../group-names.ts';
 import type { Evaluator } from './evaluator.ts';
 import { ONE } from './evaluator.ts';
 import { podEvaluator } from './pods.ts';
+import { resourceClaimEvaluator } from './resource-claims.ts';
 import { serviceEvaluator } from './services.ts';
 import { volumeClaimEvaluator } from './volume-claims.ts';
 
-const BY_PLURAL: Readonly<Record<string, Evaluator>> = {
+const BY_RESOURCE: Readonly<Record<string, Evaluator>> = {
   persistentvolumeclaims: volumeClaimEvaluator,
   pods: podEvaluator,
+  'resourceclaims.resource.k8s.io': resourceClaimEvaluator,
   services: serviceEvaluator,
 };
 
@@ -15,11 +18,11 @@ const BY_PLURAL: Readonly<Record<string, Evaluator>> = {
 const ALIASES: ReadonlySet<string> = new Set(['configmaps', 'resourcequotas', 'replicationcontrollers', 'secrets']);
 
 /** Every namespaced kind has an evaluator, which counts at least its objects. */
-export function evaluatorOf({ group, plural }: { readonly group: string; readonly plural: string }): Evaluator {
-  const own = group === '' ? BY_PLURAL[plural] : undefined;
+export function evaluatorOf(kind: { readonly group: string; readonly plural: string }): Evaluator {
+  const name = groupResource(kind);
+  const own = BY_RESOURCE[name];
   if (own !== undefined) return own;
-  const names = [`count/${plural}${group === '' ? '' : `.${group}`}`];
-  if (group === '' && ALIASES.has(plural)) names.push(plural);
+  const names = ALIASES.has(name) ? [`count/${name}`, name] : [`count/${name}`];
   const usage = new Map(names.map((name) => [name, ONE]));
   return {
     counts: (resource) => names.includes(resource),

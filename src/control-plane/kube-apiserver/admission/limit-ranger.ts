@@ -1,10 +1,10 @@
 // Models plugin/pkg/admission/limitranger.
-import type { Kind } from '../../../api/kind.ts';
-import { LIMIT_RANGE, POD } from '../../../api/kinds/index.ts';
+import { LIMIT_RANGE, PERSISTENT_VOLUME_CLAIM, POD } from '../../../api/kinds/index.ts';
 import { podLimitAmounts, podRequestAmounts } from '../../../api/pods.ts';
 import { compareQuantities, formatQuantity, quantityMilliValue } from '../../../api/quantity.ts';
 import { prefixOf } from '../../../api/scheme.ts';
 import { forbidden } from '../../../api/status.ts';
+import { withDefaults } from '../../../api/strategy/index.ts';
 import type {
   Container,
   KubeObject,
@@ -15,7 +15,7 @@ import type {
 } from '../../../api/types.gen.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { asPod } from '../resources/pod.ts';
-import type { AdmissionPlugin, Server } from '../server.ts';
+import type { AdmissionAttributes, AdmissionPlugin, Server } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
@@ -25,27 +25,32 @@ type Amounts = Readonly<Record<string, string>>;
 /** Gives containers the default requests and limits of the namespace, and rejects pods outside its bounds. */
 export const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
-  async admit(server, { operation, kind, subresource, namespace }, object) {
-    if (kind !== POD || subresource !== '' || operation !== 'CREATE') return object;
+  async admit(server, attributes, object, old) {
+    if (attributes.kind !== POD || !isHandled(attributes, old)) return object;
     let pod = asPod(object);
-    for (const range of await rangesIn(server, namespace)) pod = withDefaults(pod, range);
-    return pod;
+    for (const range of await rangesIn(server, attributes.namespace)) pod = withRangeDefaults(pod, range);
+    // Pod-level requests default to the total of the containers, which may have just got theirs.
+    return pod.spec.resources === undefined ? pod : withDefaults(POD, pod);
   },
-  async validate(server, { operation, kind, subresource, namespace }, object) {
-    if (object === undefined || (kind !== POD && !isClaim(kind))) return;
-    const isMain = subresource === '' && (operation === 'CREATE' || isClaim(kind));
-    if (!isMain && subresource !== 'resize') return;
-    const problems = (await rangesIn(server, namespace)).flatMap(({ spec }) =>
-      spec.limits.flatMap((item) => (kind === POD ? problemsOf(asPod(object), item) : claimProblems(object, item))),
-    );
-    if (problems.length === 0) return;
-    const unique = [...new Set(problems)];
-    throw forbidden(kind, object.metadata.name, unique.length === 1 ? (unique[0] ?? '') : `[${unique.join(', ')}]`);
+  async validate(server, attributes, object, old) {
+    if (object === undefined || !isHandled(attributes, old)) return;
+    const { kind, namespace } = attributes;
+    for (const { spec } of await rangesIn(server, namespace)) {
+      const problems = spec.limits.flatMap((item) =>
+        kind === POD ? problemsOf(asPod(object), item) : claimProblems(object, item),
+      );
+      if (problems.length === 0) continue;
+      const unique = [...new Set(problems)];
+      throw forbidden(kind, object.metadata.name, unique.length === 1 ? (unique[0] ?? '') : `[${unique.join(', ')}]`);
+    }
   },
 };
 
-function isClaim({ group, plural }: Kind): boolean {
-  return group === '' && plural === 'persistentvolumeclaims';
+function isHandled({ operation, kind, subresource }: AdmissionAttributes, old: KubeObject | undefined): boolean {
+  // Otherwise nobody could remove the finalizers of an object that a newer LimitRange forbids.
+  if (old?.metadata.deletionTimestamp !== undefined) return false;
+  if (kind === POD) return subresource === (operation === 'CREATE' ? '' : 'resize');
+  return kind === PERSISTENT_VOLUME_CLAIM && subresource === '';
 }
 
 async function rangesIn(server: Server, namespace: string): Promise<readonly LimitRange[]> {
@@ -54,7 +59,7 @@ async function rangesIn(server: Server, namespace: string): Promise<readonly Lim
   return [...cache.range(prefixOf(LIMIT_RANGE, namespace))].map(([, object]) => object as KubeObject as LimitRange);
 }
 
-function withDefaults(pod: Pod, { spec }: LimitRange): Pod {
+function withRangeDefaults(pod: Pod, { spec }: LimitRange): Pod {
   const items = spec.limits.filter(({ type }) => type === 'Container');
   const limits: Amounts = Object.assign({}, ...items.map((item) => item.default ?? {}));
   const requests: Amounts = Object.assign({}, ...items.map((item) => item.defaultRequest ?? {}));
@@ -92,7 +97,17 @@ function problemsOf(pod: Pod, item: LimitRangeItem): readonly string[] {
     return all.flatMap(({ resources }) => outside(item, resources?.requests ?? {}, resources?.limits ?? {}));
   }
   if (type !== 'Pod') return [];
-  return outside(item, textsOf(podRequestAmounts(pod.spec)), textsOf(podLimitAmounts(pod.spec)));
+  // Unlike a quota, a LimitRange counts neither the overhead nor Pod-level huge pages.
+  const { overhead: _, resources, ...containers } = pod.spec;
+  return outside(
+    item,
+    { ...textsOf(podRequestAmounts(containers)), ...cpuAndMemoryOf(resources?.requests) },
+    { ...textsOf(podLimitAmounts(containers)), ...cpuAndMemoryOf(resources?.limits) },
+  );
+}
+
+function cpuAndMemoryOf(amounts: Amounts = {}): Amounts {
+  return Object.fromEntries(Object.entries(amounts).filter(([name]) => name === 'cpu' || name === 'memory'));
 }
 
 /** A claim has requests only. */

@@ -26,16 +26,27 @@ export const resourceQuota: AdmissionPlugin = {
     const { operation, kind, namespace, subresource, dryRun } = attributes;
     // Events are too many to be charged.
     if (object === undefined || !kind.namespaced || kind.expires) return;
-    if (!evaluatorOf(kind).handles(operation, subresource)) return;
+    const evaluator = evaluatorOf(kind);
+    if (!evaluator.handles(operation, subresource, object, old)) return;
     const quotas = (await quotasIn(server, namespace)).filter((quota) => covers(quota, attributes, object));
     if (quotas.length === 0) return;
     const now = server.env.now();
-    const wanted = evaluatorOf(kind).usage(object, now);
-    const more = old === undefined ? wanted : differenceOf(wanted, evaluatorOf(kind).usage(old, now));
-    const reject = (cause: string): never => refuse(kind, object, cause);
-    for (const quota of quotas) charged(quota, more, reject);
+    const usage = evaluator.usage(object, now);
+    const withCharge = (quota: ResourceQuota): ResourceQuota => {
+      // An update can move an object into a quota's scope. Only the controller lowers the usage.
+      const isCounted = old !== undefined && isInScope(quota, evaluator, old);
+      const change = isCounted ? differenceOf(usage, evaluator.usage(old, now)) : usage;
+      const requested = only(change, (name, { nanos }) => nanos > 0n && quota.status?.hard?.[name] !== undefined);
+      // A status reports what has already happened, so it is charged but never rejected.
+      const problem = subresource === 'status' ? undefined : excessOf(quota, requested);
+      if (problem !== undefined) refuse(kind, object, problem);
+      if (requested.size === 0) return quota;
+      const used = quantitiesOf(sumOf(usageIn(quota.status?.used), requested));
+      return { ...quota, status: { ...quota.status, used } };
+    };
+    for (const quota of quotas) withCharge(quota);
     if (dryRun) return;
-    for (const quota of quotas) await charge(server, quota, more, reject);
+    for (const quota of quotas) await charge(server, quota, withCharge);
   },
 };
 
@@ -67,33 +78,23 @@ function covers(quota: ResourceQuota, { kind }: AdmissionAttributes, object: Kub
   return true;
 }
 
-/** Returns the quota with the additional usage. */
-function charged(quota: ResourceQuota, more: Usage, reject: (cause: string) => never): ResourceQuota {
-  const hard = usageIn(quota.status?.hard);
-  const used = usageIn(quota.status?.used);
-  const requested = only(more, (name, { nanos }) => nanos !== 0n && hard.has(name));
-  if (requested.size === 0) return quota;
+function excessOf({ metadata, status }: ResourceQuota, requested: Usage): string | undefined {
+  const [hard, used] = [usageIn(status?.hard), usageIn(status?.used)];
   const total = sumOf(used, requested);
-  const isOver = (name: string): boolean => (total.get(name)?.nanos ?? 0n) > (hard.get(name)?.nanos ?? 0n);
-  const over = only(requested, isOver);
-  if (over.size > 0) {
-    const show = (usage: Usage): string =>
-      Object.entries(quantitiesOf(only(usage, (name) => over.has(name))))
-        .map(([name, amount]) => `${name}=${amount}`)
-        .join(',');
-    reject(
-      `exceeded quota: ${quota.metadata.name}, requested: ${show(requested)}, used: ${show(used)}, limited: ${show(hard)}`,
-    );
-  }
-  return { ...quota, status: { ...quota.status, used: quantitiesOf(total) } };
+  const over = only(requested, (name) => (total.get(name)?.nanos ?? 0n) > (hard.get(name)?.nanos ?? 0n));
+  if (over.size === 0) return undefined;
+  const show = (usage: Usage): string =>
+    Object.entries(quantitiesOf(only(usage, (name) => over.has(name))))
+      .map(([name, amount]) => `${name}=${amount}`)
+      .join(',');
+  return `exceeded quota: ${metadata.name}, requested: ${show(requested)}, used: ${show(used)}, limited: ${show(hard)}`;
 }
 
 /** The write fails if another server has charged the quota meanwhile. Then it starts again with the new usage. */
 async function charge(
   server: Server,
   { metadata: { namespace = '', name } }: ResourceQuota,
-  more: Usage,
-  reject: (cause: string) => never,
+  withCharge: (quota: ResourceQuota) => ResourceQuota,
 ): Promise<void> {
   try {
     await updateObject(server, LOOPBACK, server.storage(RESOURCE_QUOTA), {
@@ -102,7 +103,7 @@ async function charge(
       subresource: 'status',
       dryRun: false,
       mayCreate: false,
-      transform: (current) => charged(asQuota(current as KubeObject), more, reject),
+      transform: (current) => withCharge(asQuota(current as KubeObject)),
     });
   } catch (error) {
     // A deleted quota limits nothing.
