@@ -3,10 +3,12 @@ import type { Container, Pod, ServiceAccount, Volume } from '../../../api/types.
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { AdmissionPlugin, Server } from '../server.ts';
 import { forbiddenPod } from './forbidden-pod.ts';
+import { ephemeralSecretProblem, podSecretProblem } from './mountable-secrets.ts';
+import { namesIn } from '../auth/pod-references.ts';
 import { POD, SERVICE_ACCOUNT } from '../../../api/kinds/index.ts';
 import { randomSuffix } from '../../../api/names.ts';
 import { isMirrorPod } from '../../../api/pods.ts';
-import { forbidden } from '../../../api/status.ts';
+import { plainError } from '../../../api/status.ts';
 import { MILLISECOND } from '../../../lib/time.ts';
 import { asPod } from '../resources/pod.ts';
 import type { Random } from '../../../sim/env.ts';
@@ -24,7 +26,7 @@ export const serviceAccount: AdmissionPlugin = {
     if (kind !== POD || operation !== 'CREATE' || subresource !== '') return object;
     const pod = asPod(object);
     if (isMirrorPod(pod)) {
-      rejectMirrorWithAccount(pod);
+      rejectIf(pod, mirrorProblem(pod));
       return object;
     }
     const name = pod.spec?.serviceAccountName ?? '';
@@ -33,14 +35,37 @@ export const serviceAccount: AdmissionPlugin = {
     const mounted = shouldMount(named, account)
       ? mountToken(named, server.env.choices.random(`token volume ${subject}`))
       : named;
+    rejectIf(pod, podSecretProblem(account, named.spec));
     return withPullSecrets(mounted, account);
+  },
+  // A webhook may have changed the Pod since the mutating phase.
+  validate(server, { operation, kind, subresource }, object) {
+    if (kind !== POD || object === undefined) return undefined;
+    const pod = asPod(object);
+    if (subresource === 'ephemeralcontainers') return checkEphemeralContainers(server, pod);
+    if (operation !== 'CREATE' || subresource !== '') return undefined;
+    if (isMirrorPod(pod)) return rejectIf(pod, mirrorProblem(pod));
+    return accountOf(server, pod).then((account) => rejectIf(pod, podSecretProblem(account, pod.spec)));
   },
 };
 
-function rejectMirrorWithAccount(pod: Pod): void {
-  const { name } = pod.metadata;
-  if ((pod.spec?.serviceAccountName ?? '') !== '')
-    throw forbidden(POD, name, 'a mirror pod may not reference service accounts');
+function rejectIf(pod: Pod, problem: string | undefined): void {
+  if (problem !== undefined) throw forbiddenPod(pod, problem);
+}
+
+/** A kubelet creates mirror Pods itself, so they must not give it access to any credential. */
+function mirrorProblem(pod: Pod): string | undefined {
+  const { serviceAccountName = '', volumes = [] } = pod.spec;
+  if (serviceAccountName !== '') return 'a mirror pod may not reference service accounts';
+  if (namesIn(pod, 'secrets').some((name) => name !== '')) return 'a mirror pod may not reference secrets';
+  const hasToken = volumes.some(({ projected }) => projected?.sources?.some((each) => each.serviceAccountToken));
+  return hasToken ? 'a mirror pod may not use ServiceAccountToken volume projections' : undefined;
+}
+
+async function checkEphemeralContainers(server: Server, pod: Pod): Promise<void> {
+  const problem = ephemeralSecretProblem(await accountOf(server, pod), pod.spec);
+  // Kubernetes reports this one as a server error rather than as Forbidden.
+  if (problem !== undefined) throw plainError(problem);
 }
 
 function withServiceAccount(pod: Pod, serviceAccountName: string): Pod {
@@ -55,6 +80,7 @@ function withSpec(pod: Pod, change: object): Pod {
 async function accountOf(server: Server, pod: Pod): Promise<ServiceAccount> {
   const { namespace = '' } = pod.metadata;
   const name = pod.spec?.serviceAccountName ?? '';
+  if (name === '') throw forbiddenPod(pod, `no service account specified for pod ${namespace}/${pod.metadata.name}`);
   const { cache } = server.storage(SERVICE_ACCOUNT);
   const key = `${SERVICE_ACCOUNT.storagePrefix}${namespace}/${name}`;
   const known = cache.get(key);
