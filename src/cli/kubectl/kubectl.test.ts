@@ -226,6 +226,22 @@ describe('kubectl', () => {
     expect(requests()).toBe(seen);
   });
 
+  it('drains a node while a terminating namespace rejects evictions', async () => {
+    const terminal = await started();
+    await terminal.run(['patch', 'pod', 'web', '-p', '{"spec":{"nodeName":"n"}}']);
+    const { server } = terminal;
+    server.objects.set('/nodes/n', { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' } });
+    const handle = server.handle.bind(server);
+    server.handle = (request) => {
+      if (!request.path.endsWith('/eviction')) return handle(request);
+      server.objects.delete('/pods/default/web');
+      const details = { causes: [{ reason: 'NamespaceTerminating' }] };
+      const status = { kind: 'Status', status: 'Failure', reason: 'Forbidden', code: 403, message: '', details };
+      return { ...handle(request), status: 403, body: JSON.stringify(status) };
+    };
+    expect((await terminal.run(['drain', 'n', '--force'])).stdout).toContain('node/n drained');
+  });
+
   it('lists its verbs in order and gives help for each', async () => {
     expect(COMMANDS.map((each) => each.name)).toEqual(COMMANDS.map((each) => each.name).sort());
     const terminal = new FakeTerminal();

@@ -9,6 +9,6 @@ export function isTaken(error: ApiError): boolean {
 }
 
 /** The namespace is being deleted and rejects new objects. A retry would not help. */
-export function isNamespaceTerminating(error: ApiError): boolean {
+export function isNamespaceTerminating(error: Pick<ApiError, 'status'>): boolean {
   return error.status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;
 }

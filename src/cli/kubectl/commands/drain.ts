@@ -1,4 +1,5 @@
 import { hasFeature } from '../../../api/features.ts';
+import { isNamespaceTerminating } from '../../../client/controller/refusals.ts';
 import { formatDuration } from '../../../lib/duration.ts';
 import { SECOND } from '../../../lib/time.ts';
 import type { Command, Context } from '../command.ts';
@@ -189,6 +190,8 @@ async function removePod(
       break;
     } catch (error) {
       if (hasReason(error, 'NotFound')) break;
+      // A terminating namespace rejects evictions, but deletes its Pods anyway.
+      if (hasReason(error, 'Forbidden') && isNamespaceTerminating(error)) break;
       if (!hasReason(error, 'TooManyRequests'))
         throw new CliError(`error when evicting ${about}: ${asError(error).message}`);
       context.err(`error when evicting ${about} (will retry after 5s): ${error.message}\n`);

@@ -3,6 +3,7 @@ import type { KubeObject } from '../../../api/types.gen.ts';
 import type { RequestContext } from '../context.ts';
 import type { AdmissionAttributes, Server } from '../server.ts';
 import { nodeRestriction } from './node-restriction.ts';
+import { namespaceLifecycle } from './namespace-lifecycle.ts';
 
 /** After a policy or webhook mutates the object, all plugins get one more turn. Models admission/reinvocation.go. */
 interface Reinvocation {
@@ -78,7 +79,9 @@ export async function admitAction(
   const { user, warnings, audit, info } = ctx;
   const operation = body === undefined ? 'CONNECT' : 'CREATE';
   const attributes = { ...action, operation, namespace: info.namespace, user, warnings, audit, request: ctx } as const;
-  const plugins = server.admission.filter((plugin) => plugin.isDynamic || plugin === nodeRestriction);
+  const plugins = server.admission.filter(
+    (plugin) => plugin.isDynamic || [namespaceLifecycle, nodeRestriction].includes(plugin),
+  );
   const given = body ?? { apiVersion: 'v1', kind: '', metadata: { name: '' } };
   const object = await admit(server, attributes, given, undefined, plugins);
   await checkAdmission(server, attributes, object, undefined, plugins);

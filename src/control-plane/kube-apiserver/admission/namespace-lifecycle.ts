@@ -23,14 +23,13 @@ export const namespaceLifecycle: AdmissionPlugin = {
   },
 };
 
-async function check(
-  server: Server,
-  { operation, kind, namespace, name, subresource }: AdmissionAttributes,
-): Promise<void> {
-  if (!kind.namespaced || operation !== 'CREATE' || subresource !== '') return;
+async function check(server: Server, { operation, kind, namespace, name }: AdmissionAttributes): Promise<void> {
+  if (!kind.namespaced || operation === 'CONNECT') return;
+  // Objects outlive their namespace only if someone removes its finalizers, so an update doesn't wait for the cache.
+  if (operation === 'UPDATE' && !server.storage(NAMESPACE).cache.ready) return;
   const known = asKnown(server, namespace) ?? (await lookUp(server, namespace));
   if (known === undefined) throw notFound(NAMESPACE, namespace);
-  if (known.status?.phase !== 'Terminating') return;
+  if (operation !== 'CREATE' || known.status?.phase !== 'Terminating') return;
   const error = forbidden(
     kind,
     name,
