@@ -13,8 +13,8 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
     const [next, before] = [object as PersistentVolumeClaim, old as PersistentVolumeClaim];
     if (compareQuantities(sizeOf(next), sizeOf(before)) <= 0) return;
     if (before.status?.phase !== 'Bound')
-      throw forbidden(kind, name, 'only bound persistent volume claims can be expanded');
-    if (await canGrow(server, next)) return;
+      throw forbidden(kind, name, 'Only bound persistent volume claims can be expanded');
+    if (classOf(next) === classOf(before) && (await canGrow(server, next))) return;
     const rule =
       'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
     throw forbidden(kind, name, rule);

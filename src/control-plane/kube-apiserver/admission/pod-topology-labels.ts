@@ -12,7 +12,7 @@ export const podTopologyLabels: AdmissionPlugin = {
   admit(server, { operation, kind, subresource }, object) {
     if (kind !== POD || operation !== 'CREATE' || subresource !== '') return object;
     const labels = labelsFrom(server, asPod(object).spec?.nodeName ?? '');
-    return labels === undefined ? object : withMetadata(object, { labels: { ...labels, ...object.metadata.labels } });
+    return labels === undefined ? object : withMetadata(object, { labels: { ...object.metadata.labels, ...labels } });
   },
 };
 

@@ -42,11 +42,11 @@ export const priority: AdmissionPlugin = {
     const candidate = asClass(object);
     if (candidate.globalDefault !== true) return;
     const present = await globalDefault(server);
-    if (present === undefined || present.metadata.name === candidate.metadata.name) return;
+    if (present === undefined || (operation === 'UPDATE' && present.metadata.name === candidate.metadata.name)) return;
     throw forbidden(
       PRIORITY_CLASS,
       candidate.metadata.name,
-      `PriorityClass ${present.metadata.name} is already marked as globalDefault. Only one default can exist`,
+      `PriorityClass ${present.metadata.name} is already marked as default. Only one default can exist`,
     );
   },
 };

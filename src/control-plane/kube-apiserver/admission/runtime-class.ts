@@ -17,7 +17,7 @@ export const runtimeClass: AdmissionPlugin = {
     if (!isNewPod(attributes)) return object;
     const pod = asPod(object);
     const found = await classOf(server, pod);
-    return found === undefined ? object : withOverhead(withScheduling(pod, found), found);
+    return found === undefined ? object : withScheduling(withOverhead(pod, found), found);
   },
   async validate(server, attributes, object) {
     if (object === undefined || !isNewPod(attributes)) return;
@@ -64,9 +64,8 @@ function withScheduling(pod: Pod, { scheduling }: RuntimeClass): Pod {
     const cause = `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${wanted}; pod.spec.nodeSelector[${key}] = ${given}`;
     throw forbiddenPod(pod, cause);
   }
-  const isNew = (toleration: Toleration): boolean => !tolerations.some((each) => deepEqual(each, toleration));
   const selector = { ...own, ...nodeSelector };
-  const all = [...tolerations, ...more.filter(isNew)];
+  const all = withoutRedundant([...tolerations, ...more]);
   return {
     ...pod,
     spec: {
@@ -75,4 +74,23 @@ function withScheduling(pod: Pod, { scheduling }: RuntimeClass): Pod {
       ...(all.length === 0 ? {} : { tolerations: all }),
     },
   };
+}
+
+/** Drops each toleration that another one includes. Models MergeTolerations of pkg/util/tolerations. */
+function withoutRedundant(tolerations: readonly Toleration[]): Toleration[] {
+  const kept: Toleration[] = [];
+  for (const [index, toleration] of tolerations.entries()) {
+    const later = tolerations.slice(index + 1).filter((other) => !deepEqual(other, toleration));
+    if (![...kept, ...later].some((other) => includes(other, toleration))) kept.push(toleration);
+  }
+  return kept;
+}
+
+function includes(wide: Toleration, narrow: Toleration): boolean {
+  if (deepEqual(wide, narrow)) return true;
+  const { key = '', effect = '', operator, tolerationSeconds = Infinity } = wide;
+  if (key !== (narrow.key ?? '') && (key !== '' || operator !== 'Exists')) return false;
+  if (effect !== '' && effect !== narrow.effect) return false;
+  if (effect === 'NoExecute' && Number(narrow.tolerationSeconds ?? Infinity) > Number(tolerationSeconds)) return false;
+  return operator === 'Exists' || (narrow.operator === 'Equal' && narrow.value === wide.value);
 }

@@ -72,7 +72,7 @@ function bound(pod: Pod, { metadata, target }: Binding, topology: Readonly<Recor
   }
   const merged = withMetadata(pod, {
     annotations: { ...pod.metadata.annotations, ...metadata.annotations },
-    labels: { ...pod.metadata.labels, ...topology, ...metadata.labels },
+    labels: { ...pod.metadata.labels, ...metadata.labels, ...topology },
   });
   const clean = withMetadata(merged, {
     ...(Object.keys(merged.metadata.annotations ?? {}).length === 0 ? { annotations: undefined } : {}),
