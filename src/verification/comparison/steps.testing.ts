@@ -59,7 +59,9 @@ export function headersOf({ method, headers }: Step): NonNullable<Step['headers'
 }
 
 export function verdictOf({ fields }: Step, { code, body, warning }: Response): Verdict {
-  const warnings = [...warning.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)].map(([, text = '']) => text);
+  const warnings = [...warning.matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)]
+    .map(([, text = '']) => text)
+    .filter((text) => !text.includes('Kubarium does not simulate'));
   if (code < 300) {
     const values = fields?.map((path) => path.split('.').reduce((value, key) => value?.[key], body) ?? null);
     return { code, warnings, ...(values && { values }) };

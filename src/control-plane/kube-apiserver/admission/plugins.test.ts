@@ -60,6 +60,20 @@ it('charges a quota when a Pod enters its scope, and for the old size until a re
   expect(await usageAfter(`${POD}/resize`, { containers: [sized('3')] })).toBe('3');
 });
 
+it("charges a quota for Pod-level requests and for a ResourceClaim's devices", async () => {
+  const send = await setUp();
+  const devices = 'gpu.deviceclass.resource.k8s.io/devices';
+  const [quota, hard] = [`${NAMESPACE}/resourcequotas/team`, { cpu: '3', [devices]: '4' }];
+  await send('POST', `${NAMESPACE}/resourcequotas`, named('team', { spec: { hard } }));
+  await send('PATCH', `${quota}/status`, { status: { hard, used: { cpu: '0', [devices]: '0' } } });
+  const spec = { resources: { requests: { cpu: '1' } }, containers: [WEB] };
+  await send('POST', `${NAMESPACE}/pods`, named('new', { spec }));
+  const requests = [{ name: 'gpus', exactly: { deviceClassName: 'gpu', count: 2 } }];
+  const claims = '/apis/resource.k8s.io/v1/namespaces/team/resourceclaims';
+  await send('POST', claims, named('new', { spec: { devices: { requests } } }));
+  expect((await send('GET', quota)).status.used).toEqual({ cpu: '1', [devices]: '2' });
+});
+
 it('lets a claim that a newer LimitRange forbids lose its finalizer', async () => {
   const send = await setUp();
   const path = `${NAMESPACE}/persistentvolumeclaims`;
@@ -77,10 +91,14 @@ it('lets a claim that a newer LimitRange forbids lose its finalizer', async () =
   expect((await send('GET', `${path}/big`)).code).toBe(404);
 });
 
-it("rejects an ephemeral container with a Secret that the Pod's ServiceAccount doesn't list", async () => {
+it("rejects a volume or an ephemeral container with a Secret that the ServiceAccount doesn't list", async () => {
   const send = await setUp();
   const annotations = { 'kubernetes.io/enforce-mountable-secrets': 'true' };
   await send('PATCH', `${NAMESPACE}/serviceaccounts/default`, { metadata: { annotations } });
+  const spec = { containers: [WEB], volumes: [{ name: 'data', secret: { secretName: 'other' } }] };
+  expect((await send('POST', `${NAMESPACE}/pods`, named('new', { spec }))).message).toContain(
+    'is forbidden: volume with secret.secretName="other" is not allowed',
+  );
   const ephemeralContainers = [{ name: 'debugger', image: 'busybox', envFrom: [{ secretRef: { name: 'other' } }] }];
   expect((await send('PATCH', `${POD}/ephemeralcontainers`, { spec: { ephemeralContainers } })).message).toBe(
     'ephemeral container debugger with envFrom referencing secret.secretName="other" is not allowed because service account default does not reference that secret',
