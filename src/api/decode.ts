@@ -110,7 +110,7 @@ class Decoder {
         continue;
       }
       const decoded = this.#at(member, member.field.shape, inner, member.field.goType);
-      if (decoded !== ABSENT && !isOmitted(member.field, decoded)) result[name] = decoded;
+      if (decoded !== ABSENT && !isOmitted(member, decoded)) result[name] = decoded;
     }
     for (const { name, shape } of always) {
       if (!Object.hasOwn(result, name)) result[name] = isTime(shape) ? null : zeroOf(shape);
@@ -244,8 +244,9 @@ function pathText(path: readonly Step[]): string {
 }
 
 /** Whether Go omits this value. */
-function isOmitted(field: Field, value: unknown): boolean {
-  if (field.required) return false;
+function isOmitted({ type, field }: Member, value: unknown): boolean {
+  // Missing scaling policies get defaults, whereas an empty list is an error.
+  if (field.required || (type === 'HPAScalingRules' && field.name === 'policies')) return false;
   if (value === '' || value === false || value === 0) return field.omitsZero;
   if (Array.isArray(value)) return value.length === 0 && field.shape.form !== 'any';
   return field.shape.form === 'map' && isEmpty(value as object);
@@ -285,7 +286,7 @@ function zeroOf(shape: Shape): unknown {
   }
 }
 
-function jsonKind(value: unknown): string {
+export function jsonKind(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   if (typeof value === 'boolean') return 'bool';
   return typeof value === 'bigint' ? 'number' : typeof value;
@@ -321,12 +322,8 @@ function goType(shape: Shape): string {
 }
 
 function quantity(value: unknown, milli = false): string {
-  const text =
-    typeof value === 'string'
-      ? value
-      : typeof value === 'number' || typeof value === 'bigint'
-        ? String(value)
-        : JSON.stringify(value);
+  // Go trims the JSON text before it is unescaped, so a tab or a newline stays.
+  const text = typeof value === 'object' ? JSON.stringify(value) : String(value).replace(/^ +| +$/g, '');
   try {
     return milli ? roundedToMilli(text) : canonicalQuantity(text);
   } catch (error) {

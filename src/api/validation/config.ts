@@ -10,6 +10,8 @@ import type { ConfigMap, Secret } from '../types.gen.ts';
 import type { FieldErrors } from './field.ts';
 import { complaints, forbiddenField, IMMUTABLE, invalid, required, tooLong } from './field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from './metadata.ts';
+import { jsonKind } from '../decode.ts';
+import { scanJson } from '../json-scan.ts';
 
 const SIZE_LIMIT = 1024 * 1024;
 const FROZEN = 'field is immutable when `immutable` is set';
@@ -50,14 +52,6 @@ export function validateSecret(secret: Secret): FieldErrors {
   return [...validateObjectMeta(SECRET, secret), ...validateSecretData(secret)];
 }
 
-/** Required keys for each type of secret. */
-const REQUIRED_KEYS: Readonly<Record<string, readonly string[]>> = {
-  'kubernetes.io/dockercfg': ['.dockercfg'],
-  'kubernetes.io/dockerconfigjson': ['.dockerconfigjson'],
-  'kubernetes.io/ssh-auth': ['ssh-privatekey'],
-  'kubernetes.io/tls': ['tls.crt', 'tls.key'],
-};
-
 function validateSecretData(secret: Secret): FieldErrors {
   const errors: FieldErrors = [];
   const data = secret.data ?? {};
@@ -67,30 +61,45 @@ function validateSecretData(secret: Secret): FieldErrors {
     size += decodeBase64(data[key] ?? '').length;
   }
   if (size > SIZE_LIMIT) errors.push(tooLong('data', SIZE_LIMIT));
-  for (const key of REQUIRED_KEYS[secret.type ?? ''] ?? []) {
-    const value = data[key];
-    if (value === undefined) errors.push(required(`data[${key}]`));
-    else if (key.startsWith('.docker') && !isJson(value)) {
-      errors.push(invalid(`data[${key}]`, '<secret contents redacted>', 'invalid character in JSON'));
-    }
-  }
-  if (secret.type === 'kubernetes.io/basic-auth' && data['username'] === undefined && data['password'] === undefined) {
-    errors.push(required('data[username]'), required('data[password]'));
-  }
-  const account = secret.metadata.annotations?.['kubernetes.io/service-account.name'] ?? '';
-  if (secret.type === 'kubernetes.io/service-account-token' && account === '') {
-    errors.push(required('metadata.annotations[kubernetes.io/service-account.name]'));
-  }
-  return errors;
+  return [...errors, ...validateSecretType(secret)];
 }
 
-function isJson(base64: string): boolean {
-  try {
-    JSON.parse(new TextDecoder().decode(decodeBase64(base64)));
-    return true;
-  } catch {
-    return false;
+const ACCOUNT_NAME = 'kubernetes.io/service-account.name';
+
+/** Only an SSH key must be non-empty. TLS and basic-auth keys just have to exist. */
+function validateSecretType({ type, data = {}, metadata }: Secret): FieldErrors {
+  const missing = (...keys: string[]): FieldErrors =>
+    keys.filter((key) => data[key] === undefined).map((key) => required(`data[${key}]`));
+  switch (type) {
+    case 'kubernetes.io/service-account-token':
+      return metadata.annotations?.[ACCOUNT_NAME] ? [] : [required(`metadata.annotations[${ACCOUNT_NAME}]`)];
+    case 'kubernetes.io/dockercfg':
+      return validateRegistryLogin(data['.dockercfg'], 'data[.dockercfg]');
+    case 'kubernetes.io/dockerconfigjson':
+      return validateRegistryLogin(data['.dockerconfigjson'], 'data[.dockerconfigjson]');
+    case 'kubernetes.io/basic-auth': {
+      const errors = missing('username', 'password');
+      return errors.length === 2 ? errors : [];
+    }
+    case 'kubernetes.io/ssh-auth':
+      return data['ssh-privatekey'] ? [] : [required('data[ssh-privatekey]')];
+    case 'kubernetes.io/tls':
+      return missing('tls.crt', 'tls.key');
+    default:
+      return [];
   }
+}
+
+/** Go decodes the login into a map, which takes a JSON object or null. */
+function validateRegistryLogin(base64: string | undefined, path: string): FieldErrors {
+  if (base64 === undefined) return [required(path)];
+  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(decodeBase64(base64));
+  const reject = (problem: string): FieldErrors => [invalid(path, '<secret contents redacted>', problem)];
+  const { error } = scanJson(text);
+  if (error !== undefined) return reject(error);
+  const found = jsonKind(JSON.parse(text));
+  if (found === 'object') return [];
+  return reject(`json: cannot unmarshal ${found} into Go value of type map[string]interface {}`);
 }
 
 export function validateSecretUpdate(next: Secret, old: Secret): FieldErrors {
