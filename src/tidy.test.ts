@@ -197,7 +197,7 @@ function bannedErrors(path: string, text: string): string[] {
 /** Files that build a regular expression from constants of their own. The browser's engine can take years for a user's pattern. */
 const buildsOwnPatterns: ReadonlySet<string> = new Set([
   'api/names.ts',
-  'api/validation/job-spec.ts',
+  'api/validation/paths.ts',
   'lib/x509/name.ts',
   'os/kubeadm/discovery.ts',
   'os/kubeadm/token.ts',

@@ -225,6 +225,11 @@ export function pathSegment(text: string): string[] {
   return ['/', '%'].filter((c) => text.includes(c)).map((c) => `may not contain '${c}'`);
 }
 
+/** A prefix of generated names may end with a dash. Upstream also drops the character before it. */
+export function maskTrailingDash(prefix: string): string {
+  return prefix.length > 1 && prefix.endsWith('-') ? `${prefix.slice(0, -2)}a` : prefix;
+}
+
 const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 export const MAX_NAME_PREFIX = 58;

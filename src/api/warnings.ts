@@ -20,6 +20,7 @@ import type {
 } from './types.gen.ts';
 import { volumeWarnings } from './volume-warnings.ts';
 import { IMPLIED_VERSION, RELEASES } from './releases.ts';
+import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from './security-profiles.ts';
 
 const OLD_LABELS: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
@@ -29,10 +30,6 @@ const OLD_LABELS: Readonly<Record<string, string>> = {
   'failure-domain.beta.kubernetes.io/zone': 'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
   'node-role.kubernetes.io/master': 'use "node-role.kubernetes.io/control-plane" instead',
 };
-
-const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
-const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
-const APPARMOR_CONTAINER = 'container.apparmor.security.beta.kubernetes.io/';
 
 /** The names of their pods start with their own. */
 const NAMING_PODS: readonly string[] = ['CronJob', 'Deployment', 'Job', 'ReplicaSet', 'ReplicationController'];

@@ -1,6 +1,7 @@
 // Models pkg/apis/core/v1/defaults.go for pods and pod templates.
 import { containerRequestAmounts, hasPodLevelResources, podLimitAmounts } from '../pods.ts';
 import { formatQuantity } from '../quantity.ts';
+import { isPodLevelResource } from '../resource-names.ts';
 import type { Container, Pod, PodSpec, Probe, Volume } from '../types.gen.ts';
 import type { Mutable } from './mutable.ts';
 import type { Defaults } from './table.ts';
@@ -91,6 +92,7 @@ export function defaultPod(pod: Mutable<Pod>): void {
     defaultPodRequests(spec);
   }
   spec.enableServiceLinks ??= true;
+  if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec.terminationGracePeriodSeconds = 1;
   if (spec.hostNetwork === true) hostPorts(spec);
   defaultPodSpec(spec);
 }
@@ -107,7 +109,7 @@ function defaultHugePageLimits(spec: Mutable<PodSpec>): void {
 function defaultPodRequests(spec: Mutable<PodSpec>): void {
   const { limits = {}, requests = {} } = spec.resources ?? {};
   if (Object.keys(limits).length === 0) return;
-  const all: Record<string, string> = { ...limits };
+  const all = Object.fromEntries(Object.entries(limits).filter(([name]) => isPodLevelResource(name)));
   for (const [name, amount] of containerRequestAmounts(spec))
     if (name === 'cpu' || name === 'memory') all[name] = formatQuantity(amount);
   const filled = { ...all, ...requests };

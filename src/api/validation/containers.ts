@@ -4,11 +4,12 @@ import { isSidecar } from '../pods.ts';
 import type { Container, ContainerPort, ContainerResizePolicy, PodSpec, Volume } from '../types.gen.ts';
 import { validateEnv, validateEnvFrom } from './env.ts';
 import type { FieldErrors } from './field.ts';
-import { complaints, duplicate, forbiddenField, invalid, notInSet, notSupported, required } from './field.ts';
+import { complaints, duplicate, forbiddenField, invalid, notInSet, notSupported, required, tooLong } from './field.ts';
 import { validateLifecycle, validateReadinessProbe, validateRestartingProbe } from './probes.ts';
 import { validateResources } from './resources.ts';
 import { validateSecurityContext } from './security-context.ts';
 import { validateVolumeDevices, validateVolumeMounts } from './volume-mounts.ts';
+import { validatePullPolicy } from './volumes.ts';
 
 export interface PodContext {
   /** Valid volumes. Containers can mount only these. */
@@ -16,8 +17,14 @@ export interface PodContext {
   readonly spec: PodSpec;
 }
 
+/** Every container with its field path, in the order of upstream's VisitContainersWithPath. */
+export function containersWithPath(spec: PodSpec, path: string): (readonly [Container, string])[] {
+  return (['initContainers', 'containers', 'ephemeralContainers'] as const).flatMap((list) =>
+    (spec[list] ?? []).map((container, i) => [container, `${path}.${list}[${i}]`] as const),
+  );
+}
+
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP'];
-const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
 
 export function validateContainers(containers: readonly Container[], context: PodContext, path: string): FieldErrors {
   if (containers.length === 0) return [required(path)];
@@ -50,6 +57,8 @@ export function validateInitContainers(
     errors.push(...validateContainer(container, context, at), ...validateRestartRules(container, at));
     if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     else if (container.name !== '') names.add(container.name);
+    // Init containers run one at a time, so they may share a host port. Upstream's error always names the first.
+    errors.push(...validateHostPorts([container], path));
     errors.push(...(isSidecar(container) ? validateSidecar(container, context, at) : validateOnce(container, at)));
   });
   return errors;
@@ -73,6 +82,8 @@ function validateOnce(container: Container, path: string): FieldErrors {
 }
 
 const RESTART_POLICIES = ['Always', 'Never', 'OnFailure'];
+const MAX_RESTART_RULES = 20;
+const MAX_EXIT_CODES = 255;
 
 function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }: Container, path: string): FieldErrors {
   const at = `${path}.restartPolicy`;
@@ -80,38 +91,35 @@ function validateRestartRules({ restartPolicy, restartPolicyRules: rules = [] }:
   if (restartPolicy === undefined) {
     if (rules.length > 0) errors.push(required(at, 'must specify restartPolicy when restart rules are used'));
   } else if (!RESTART_POLICIES.includes(restartPolicy)) errors.push(notInSet(at, restartPolicy, RESTART_POLICIES));
+  if (rules.length > MAX_RESTART_RULES) errors.push(tooLong(`${path}.restartPolicyRules`, MAX_RESTART_RULES));
   rules.forEach(({ exitCodes }, i) => {
     const rule = `${path}.restartPolicyRules[${i}]`;
     if (exitCodes === undefined) errors.push(required(`${rule}.exitCodes`, 'must be specified'));
     else if (exitCodes.operator !== 'In' && exitCodes.operator !== 'NotIn')
       errors.push(notSupported(`${rule}.exitCodes.operator`, exitCodes.operator, ['In', 'NotIn']));
+    if ((exitCodes?.values ?? []).length > MAX_EXIT_CODES)
+      errors.push(tooLong(`${rule}.exitCodes.values`, MAX_EXIT_CODES));
   });
   return errors;
 }
 
-function validateContainer(container: Container, context: PodContext, path: string): FieldErrors {
+export function validateContainer(container: Container, context: PodContext, path: string): FieldErrors {
   const errors: FieldErrors = [];
   if (container.name === '') errors.push(required(`${path}.name`));
   else errors.push(...complaints(`${path}.name`, container.name, dns1123Label(container.name)));
-  const image = container.image ?? '';
-  if (image === '') errors.push(required(`${path}.image`));
-  else if (image.trim() !== image) {
-    errors.push(invalid(`${path}.image`, image, 'must not have leading or trailing whitespace'));
-  }
+  if ((container.image ?? '') === '') errors.push(required(`${path}.image`));
   const policy = container.terminationMessagePolicy ?? '';
   if (policy === '') errors.push(required(`${path}.terminationMessagePolicy`));
   else if (policy !== 'File' && policy !== 'FallbackToLogsOnError') {
     errors.push(notSupported(`${path}.terminationMessagePolicy`, policy, ['File', 'FallbackToLogsOnError']));
   }
-  errors.push(...validatePorts(container.ports ?? [], context, `${path}.ports`));
-  errors.push(...validateEnv(container.env ?? [], context.volumes, `${path}.env`));
+  errors.push(...validatePorts(container.ports ?? [], `${path}.ports`));
+  errors.push(...validateEnv(container.env ?? [], `${path}.env`));
   errors.push(...validateEnvFrom(container.envFrom ?? [], `${path}.envFrom`));
   const { volumeDevices = [], volumeMounts = [] } = container;
   errors.push(...validateVolumeMounts(container, context.volumes, `${path}.volumeMounts`));
   errors.push(...validateVolumeDevices(volumeDevices, volumeMounts, context.volumes, `${path}.volumeDevices`));
-  const pull = container.imagePullPolicy ?? '';
-  if (pull === '') errors.push(required(`${path}.imagePullPolicy`));
-  else if (!PULL_POLICIES.includes(pull)) errors.push(notInSet(`${path}.imagePullPolicy`, pull, PULL_POLICIES));
+  errors.push(...validatePullPolicy(container.imagePullPolicy, `${path}.imagePullPolicy`));
   const { hostUsers = true, restartPolicy, resourceClaims = [] } = context.spec;
   const claims = resourceClaims.map(({ name }) => name);
   errors.push(...validateResources(container.resources, `${path}.resources`, claims));
@@ -141,7 +149,7 @@ function validateResizePolicy(
   });
 }
 
-function validatePorts(ports: readonly ContainerPort[], context: PodContext, path: string): FieldErrors {
+function validatePorts(ports: readonly ContainerPort[], path: string): FieldErrors {
   const errors: FieldErrors = [];
   const names = new Set<string>();
   ports.forEach((port, i) => {
@@ -157,12 +165,7 @@ function validatePorts(ports: readonly ContainerPort[], context: PodContext, pat
     }
     if (containerPort === 0) errors.push(required(`${at}.containerPort`));
     else errors.push(...complaints(`${at}.containerPort`, containerPort, portNumber(containerPort)));
-    if (hostPort !== 0) {
-      errors.push(...complaints(`${at}.hostPort`, hostPort, portNumber(hostPort)));
-      if (context.spec.hostNetwork === true && hostPort !== containerPort) {
-        errors.push(invalid(`${at}.hostPort`, hostPort, 'must match `containerPort` when `hostNetwork` is true'));
-      }
-    }
+    if (hostPort !== 0) errors.push(...complaints(`${at}.hostPort`, hostPort, portNumber(hostPort)));
     if (protocol === '') errors.push(required(`${at}.protocol`));
     else if (!PROTOCOLS.includes(protocol)) errors.push(notInSet(`${at}.protocol`, protocol, PROTOCOLS));
   });

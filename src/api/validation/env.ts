@@ -1,5 +1,12 @@
 // Models ValidateEnv and ValidateEnvFrom of pkg/apis/core/validation.
-import { configMapKey, dns1123Subdomain, qualifiedName, relaxedEnvVarName } from '../names.ts';
+import {
+  configMapKey,
+  dns1123Label,
+  dns1123Subdomain,
+  maskTrailingDash,
+  qualifiedName,
+  relaxedEnvVarName,
+} from '../names.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import type {
   EnvFromSource,
@@ -8,10 +15,10 @@ import type {
   FileKeySelector,
   ObjectFieldSelector,
   ResourceFieldSelector,
-  Volume,
 } from '../types.gen.ts';
 import type { FieldErrors } from './field.ts';
-import { complaints, invalid, notFoundValue, notInSet, required } from './field.ts';
+import { complaints, invalid, notInSet, required, requiredOr } from './field.ts';
+import { validateNoBacksteps } from './paths.ts';
 
 const ENV_FIELD_PATHS = [
   'metadata.name',
@@ -38,9 +45,7 @@ const POD_FIELD_PATHS = new Set([
   ...VOLUME_FIELD_PATHS,
   'spec.restartPolicy',
   'spec.schedulerName',
-  'spec.hostNetwork',
   'status.phase',
-  'status.nominatedNodeName',
 ]);
 
 const RESOURCES = [
@@ -52,7 +57,7 @@ const RESOURCES = [
   'requests.ephemeral-storage',
 ];
 
-export function validateEnv(env: readonly EnvVar[], volumes: ReadonlyMap<string, Volume>, path: string): FieldErrors {
+export function validateEnv(env: readonly EnvVar[], path: string): FieldErrors {
   return env.flatMap((variable, i) => {
     const at = `${path}[${i}]`;
     const errors =
@@ -61,16 +66,11 @@ export function validateEnv(env: readonly EnvVar[], volumes: ReadonlyMap<string,
         : complaints(`${at}.name`, variable.name, relaxedEnvVarName(variable.name));
     return variable.valueFrom === undefined
       ? errors
-      : [...errors, ...validateValueFrom(variable.valueFrom, variable.value ?? '', volumes, `${at}.valueFrom`)];
+      : [...errors, ...validateValueFrom(variable.valueFrom, variable.value ?? '', `${at}.valueFrom`)];
   });
 }
 
-function validateValueFrom(
-  source: EnvVarSource,
-  value: string,
-  volumes: ReadonlyMap<string, Volume>,
-  path: string,
-): FieldErrors {
+function validateValueFrom(source: EnvVarSource, value: string, path: string): FieldErrors {
   const errors: FieldErrors = [];
   let sources = 0;
   if (source.fieldRef !== undefined) {
@@ -89,7 +89,7 @@ function validateValueFrom(
   }
   if (source.fileKeyRef !== undefined) {
     sources++;
-    errors.push(...validateFileKeyRef(source.fileKeyRef, volumes, `${path}.fileKeyRef`));
+    errors.push(...validateFileKeyRef(source.fileKeyRef, `${path}.fileKeyRef`));
   }
   if (sources === 0) {
     errors.push(
@@ -107,17 +107,12 @@ function validateValueFrom(
   return errors;
 }
 
-function validateFileKeyRef(
-  { key, path: file, volumeName }: FileKeySelector,
-  volumes: ReadonlyMap<string, Volume>,
-  path: string,
-): FieldErrors {
-  const errors = key === '' ? [required(`${path}.key`)] : complaints(`${path}.key`, key, relaxedEnvVarName(key));
-  if (volumeName === '') errors.push(required(`${path}.volumeName`));
-  else if (!volumes.has(volumeName)) errors.push(notFoundValue(`${path}.volumeName`, volumeName));
-  else if (volumes.get(volumeName)?.emptyDir === undefined)
-    errors.push(invalid(`${path}.volumeName`, volumeName, 'referenced volume must be of type emptyDir'));
-  return file === '' ? [...errors, required(`${path}.path`)] : errors;
+function validateFileKeyRef({ key, path: file, volumeName }: FileKeySelector, path: string): FieldErrors {
+  return [
+    ...requiredOr(`${path}.key`, key, relaxedEnvVarName),
+    ...requiredOr(`${path}.volumeName`, volumeName, dns1123Label),
+    ...(file === '' ? [required(`${path}.path`)] : validateNoBacksteps(file, `${path}.path`)),
+  ];
 }
 
 function validateKeyRef(name: string, key: string, path: string): FieldErrors {
@@ -135,22 +130,17 @@ export function validateFieldRef(
   const field = reference.fieldPath;
   if ((reference.apiVersion ?? '') === '') return [required(`${path}.apiVersion`)];
   if (field === '') return [required(`${path}.fieldPath`)];
+  const unconverted = (problem: string): FieldErrors => [
+    invalid(`${path}.fieldPath`, field, `error converting fieldPath: ${problem}`),
+  ];
+  if (reference.apiVersion !== 'v1') return unconverted(`unsupported pod version: ${reference.apiVersion ?? ''}`);
   const [, map, key = ''] = /^(.*?)\['(.*)'\]$/.exec(field) ?? [];
   if (map === 'metadata.annotations' || map === 'metadata.labels') {
     const checked = map === 'metadata.labels' ? key : key.toLowerCase();
     return complaints(path, checked, qualifiedName(checked));
   }
-  if (map !== undefined) {
-    const text = `error converting fieldPath: field label does not support subscript: ${field}`;
-    return [invalid(`${path}.fieldPath`, field, text)];
-  }
-  const problem =
-    reference.apiVersion !== 'v1'
-      ? `unsupported pod version: ${reference.apiVersion ?? ''}`
-      : POD_FIELD_PATHS.has(field)
-        ? undefined
-        : `field label not supported: ${field}`;
-  if (problem !== undefined) return [invalid(`${path}.fieldPath`, field, `error converting fieldPath: ${problem}`)];
+  if (map !== undefined) return unconverted(`field label does not support subscript: ${field}`);
+  if (!POD_FIELD_PATHS.has(field)) return unconverted(`field label not supported: ${field}`);
   return allowed.includes(field) ? [] : [notInSet(`${path}.fieldPath`, field, allowed)];
 }
 
@@ -186,8 +176,9 @@ export function validateEnvFrom(sources: readonly EnvFromSource[], path: string)
     for (const name of ['configMapRef', 'secretRef'] as const) {
       const reference = source[name];
       if (reference === undefined) continue;
-      if ((reference.name ?? '') === '') errors.push(required(`${at}.${name}.name`));
-      else errors.push(...complaints(`${at}.${name}.name`, reference.name, dns1123Subdomain(reference.name ?? '')));
+      errors.push(
+        ...requiredOr(`${at}.${name}.name`, reference.name, (text) => dns1123Subdomain(maskTrailingDash(text))),
+      );
     }
     const count = (source.configMapRef === undefined ? 0 : 1) + (source.secretRef === undefined ? 0 : 1);
     if (count === 0) errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'));

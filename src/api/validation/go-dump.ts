@@ -75,6 +75,7 @@ const INTERNAL: Readonly<Record<string, string>> = {
   NodeAffinity:
     'RequiredDuringSchedulingIgnoredDuringExecution?{NodeSelector} PreferredDuringSchedulingIgnoredDuringExecution[PreferredSchedulingTerm]',
   PodDisruptionBudgetSpec: 'MinAvailable? Selector? MaxUnavailable? UnhealthyPodEvictionPolicy?',
+  VolumeNodeAffinity: 'Required?{NodeSelector}',
   NodeSelector: 'NodeSelectorTerms[NodeSelectorTerm]',
   NodeSelectorTerm: 'MatchExpressions[SelectorRequirement] MatchFields[SelectorRequirement]',
   SelectorRequirement: 'Key Operator Values?',

@@ -1,6 +1,6 @@
 // Models validateJobSpec of pkg/apis/batch/validation, which Jobs and CronJobs share.
 import { IndexesError, parseIndexes } from '../job-indexes.ts';
-import { dns1123Subdomain, qualifiedName } from '../names.ts';
+import { qualifiedName } from '../names.ts';
 import { quote } from '../status.ts';
 import type {
   JobSpec,
@@ -23,6 +23,7 @@ import {
 } from './field.ts';
 import { goDump } from './go-dump.ts';
 import { validatePodTemplate } from './pod-template.ts';
+import { validateDomainPath } from './paths.ts';
 
 const COUNTS = [
   'parallelism',
@@ -65,22 +66,6 @@ export function validateJobSpec(spec: JobSpec, path: string): FieldErrors {
   return [...errors, ...validatePolicies(spec, path), ...validateTemplate(spec, `${path}.template`)];
 }
 
-const HTTP_PATH = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
-
-/** Models IsDomainPrefixedPath of apimachinery. */
-function validateDomainPath(text: string, path: string): FieldErrors {
-  if (text === '') return [required(path)];
-  const [, host, rest] = /^([^/]+)\/(.+)$/s.exec(text) ?? [];
-  if (host === undefined || rest === undefined) {
-    return [invalid(path, text, 'must be a domain-prefixed path (such as "acme.io/foo")')];
-  }
-  const errors = complaints(path, host, dns1123Subdomain(host));
-  if (!new RegExp(`^${HTTP_PATH}$`).test(rest)) {
-    errors.push(invalid(path, rest, `Invalid path (regex used for validation is '${HTTP_PATH}')`));
-  }
-  return errors;
-}
-
 function validateIndexed(spec: JobSpec, path: string): FieldErrors {
   const errors: FieldErrors = [];
   const { completions, parallelism = 0, maxFailedIndexes } = spec;
@@ -90,7 +75,7 @@ function validateIndexed(spec: JobSpec, path: string): FieldErrors {
   };
   if (completions === undefined) errors.push(required(`${path}.completions`, 'when completion mode is Indexed'));
   if (parallelism > MAX_PARALLELISM) atMost('parallelism', MAX_PARALLELISM, ' when completion mode is Indexed');
-  if (completions !== undefined && failed > completions) {
+  if (completions !== undefined && maxFailedIndexes !== undefined && failed > completions) {
     errors.push(invalid(`${path}.maxFailedIndexes`, maxFailedIndexes, 'must be less than or equal to completions'));
   }
   if (failed > MAX_FAILED_INDEXES) atMost('maxFailedIndexes', MAX_FAILED_INDEXES, '');

@@ -12,6 +12,7 @@ import {
   dns1123Subdomain,
   labelKey,
   labelValue,
+  maskTrailingDash,
   pathSegment,
   qualifiedName,
 } from '../names.ts';
@@ -43,8 +44,7 @@ export function validateObjectMeta(kind: Kind, object: KubeObject): FieldErrors 
   const { name = '', generateName = '', namespace = '' } = meta;
   const errors: FieldErrors = [];
   if (generateName !== '') {
-    const masked =
-      generateName.length > 1 && generateName.endsWith('-') ? `${generateName.slice(0, -2)}a` : generateName;
+    const masked = maskTrailingDash(generateName);
     errors.push(...complaints('metadata.generateName', generateName, nameComplaints(kind.nameRule, masked)));
   }
   if (name === '') errors.push(required('metadata.name', 'name or generateName is required'));
@@ -86,7 +86,7 @@ function validateOwnerReferences(references: readonly OwnerReference[], path: st
   const errors: FieldErrors = [];
   let controller: string | undefined;
   for (const reference of references) {
-    if (reference.apiVersion === '') {
+    if (!/^([^/]*\/)?[^/]+$/.test(reference.apiVersion)) {
       errors.push(invalid(`${path}.apiVersion`, reference.apiVersion, 'version must not be empty'));
     }
     for (const key of ['kind', 'name', 'uid'] as const) {
@@ -96,16 +96,17 @@ function validateOwnerReferences(references: readonly OwnerReference[], path: st
       errors.push(invalid(path, reference, '/v1, Kind=Event is disallowed from being an owner'));
     }
     if (reference.controller !== true) continue;
+    const name = `${reference.kind}/${reference.name}`;
     if (controller !== undefined) {
       errors.push(
         invalid(
           path,
           references,
-          `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${reference.name}`,
+          `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${name}`,
         ),
       );
     }
-    controller = reference.name;
+    controller ??= name;
   }
   return errors;
 }

@@ -8,7 +8,7 @@ import { podSpecOf } from '../pod-templates.ts';
 import { isSidecar } from '../pods.ts';
 import type { KubernetesRelease } from '../releases.ts';
 import type { PodSpec } from '../types.gen.ts';
-import { invalid, oneOf, type FieldErrors } from './field.ts';
+import { forbiddenField, invalid, oneOf, type FieldErrors } from './field.ts';
 
 const RESTART_ALL = 'RestartAllContainers';
 
@@ -27,6 +27,7 @@ export function validatePodFeatures(
     restartActions(stored).some(({ value }) => value === RESTART_ALL);
   const actions = mayRestartAll ? ['Restart', RESTART_ALL] : ['Restart'];
   const errors = restartActions(spec).flatMap(({ field, value }) => oneOf(`${path}.${field}`, String(value), actions));
+  if (!mayRestartAll) errors.push(...validateSidecarRules(spec, path));
   if (hasFeature(release, 'InPlacePodVerticalScalingInitContainers') && validateInitResize(stored, path).length === 0)
     errors.push(...validateInitResize(spec, path));
   return errors;
@@ -34,6 +35,15 @@ export function validatePodFeatures(
 
 const restartActions = (spec: PodSpec | undefined): FieldValue[] =>
   ['containers', 'initContainers'].flatMap((list) => fieldValues(spec, `${list}.restartPolicyRules.action`));
+
+function validateSidecarRules({ initContainers = [] }: PodSpec, path: string): FieldErrors {
+  const detail = 'restartPolicyRules are not allowed for init containers with restart policy Always';
+  return initContainers.flatMap((container, i) =>
+    isSidecar(container) && container.restartPolicyRules !== undefined
+      ? [forbiddenField(`${path}.initContainers[${i}].restartPolicyRules`, detail)]
+      : [],
+  );
+}
 
 function validateInitResize(spec: PodSpec | undefined, path: string): FieldErrors {
   const detail = "must not be set to 'RestartContainer' for non-sidecar initContainers";

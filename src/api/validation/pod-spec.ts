@@ -2,13 +2,22 @@
 import { dns1123Label, dns1123Subdomain, qualifiedName, searchDomain } from '../names.ts';
 import type { EphemeralContainer, PodResourceClaim, PodSpec } from '../types.gen.ts';
 import type { PodContext } from './containers.ts';
-import { validateContainers, validateInitContainers } from './containers.ts';
+import { containersWithPath, validateContainer, validateContainers, validateInitContainers } from './containers.ts';
 import type { FieldErrors } from './field.ts';
-import { complaints, duplicate, forbiddenField, invalid, notSupported, required } from './field.ts';
+import {
+  complaints,
+  duplicate,
+  forbiddenField,
+  invalid,
+  notFoundValue,
+  notSupported,
+  required,
+  tooLong,
+} from './field.ts';
 import { goDump } from './go-dump.ts';
 import { isIP } from './ip.ts';
 import { validateLabels } from './metadata.ts';
-import { validateOs } from './pod-os.ts';
+import { validateHostProcess, validateOs } from './pod-os.ts';
 import { validatePodResources, validateResources } from './resources.ts';
 import {
   validateAffinity,
@@ -23,16 +32,18 @@ const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 const MAX_INT32 = 2_147_483_647;
 
-export function validatePodSpec(spec: PodSpec, path: string): FieldErrors {
-  const { valid: volumes, errors } = validateVolumes(spec.volumes ?? [], `${path}.volumes`);
+/** `podName` is absent for a template. */
+export function validatePodSpec(spec: PodSpec, path: string, podName?: string): FieldErrors {
+  const { valid: volumes, errors } = validateVolumes(spec.volumes ?? [], `${path}.volumes`, podName);
   const context: PodContext = { volumes, spec };
   errors.push(...validateResourceClaims(spec.resourceClaims ?? [], `${path}.resourceClaims`));
   errors.push(...validateContainers(spec.containers ?? [], context, `${path}.containers`));
   errors.push(
     ...validateInitContainers(spec.initContainers ?? [], spec.containers ?? [], context, `${path}.initContainers`),
   );
-  errors.push(...validateEphemeralContainers(spec.ephemeralContainers ?? [], spec, `${path}.ephemeralContainers`));
+  errors.push(...validateEphemeralContainers(spec.ephemeralContainers ?? [], context, `${path}.ephemeralContainers`));
   errors.push(...validatePodResources(spec, `${path}.resources`));
+  errors.push(...validateHostNetworkPorts(spec, path));
   errors.push(...validatePolicies(spec, path));
   errors.push(...validateLabels(spec.nodeSelector, `${path}.nodeSelector`));
   errors.push(...validatePodSecurityContext(spec, `${path}.securityContext`));
@@ -40,10 +51,11 @@ export function validatePodSpec(spec: PodSpec, path: string): FieldErrors {
   errors.push(...validateDnsConfig(spec, path));
   errors.push(...validateGates(spec, path));
   errors.push(...validateTopologySpread(spec.topologySpreadConstraints ?? [], `${path}.topologySpreadConstraints`));
-  errors.push(...validateHostAccess(spec, path));
+  errors.push(...validateHostProcess(spec, path), ...validateHostAccess(spec, path));
+  errors.push(...validateHostnameOverride(spec, `${path}.hostnameOverride`));
   errors.push(...validateNames(spec, path));
   errors.push(...validateTolerations(spec.tolerations ?? [], `${path}.tolerations`));
-  errors.push(...validateTail(spec, path));
+  errors.push(...validateTail(spec, path), ...validateEnvFileVolumes(spec, path));
   return errors;
 }
 
@@ -66,7 +78,47 @@ function validateHostAccess(spec: PodSpec, path: string): FieldErrors {
   if (spec.hostNetwork === true) errors.push(forbiddenField(`${path}.hostNetwork`, 'when `hostUsers` is false'));
   if (spec.hostPID === true) errors.push(forbiddenField(`${path}.HostPID`, 'when `hostUsers` is false'));
   if (spec.hostIPC === true) errors.push(forbiddenField(`${path}.HostIPC`, 'when `hostUsers` is false'));
+  for (const [{ volumeDevices }, at] of containersWithPath(spec, path))
+    if (volumeDevices !== undefined) errors.push(forbiddenField(`${at}.volumeDevices`, 'when `hostUsers` is false'));
   return errors;
+}
+
+/** Upstream doesn't check init containers. */
+function validateHostNetworkPorts({ hostNetwork, containers = [] }: PodSpec, path: string): FieldErrors {
+  if (hostNetwork !== true) return [];
+  const text = 'must match `containerPort` when `hostNetwork` is true';
+  return containers.flatMap(({ ports = [] }, i) =>
+    ports.flatMap(({ containerPort, hostPort = 0 }, j) =>
+      [0, containerPort].includes(hostPort)
+        ? []
+        : [invalid(`${path}.containers[${i}].ports[${j}].hostPort`, hostPort, text)],
+    ),
+  );
+}
+
+const MAX_HOSTNAME = 64;
+
+function validateHostnameOverride(spec: PodSpec, path: string): FieldErrors {
+  const { hostnameOverride: name } = spec;
+  if (name === undefined) return [];
+  const errors = (['setHostnameAsFQDN', 'hostNetwork'] as const)
+    .filter((field) => spec[field] === true)
+    .map((field) => forbiddenField(path, `may not be specified when ${field} is true`));
+  if (name.length > MAX_HOSTNAME) errors.push(tooLong(path, MAX_HOSTNAME));
+  return [...errors, ...complaints(path, name, dns1123Subdomain(name))];
+}
+
+function validateEnvFileVolumes(spec: PodSpec, path: string): FieldErrors {
+  return containersWithPath(spec, path).flatMap(([{ env = [] }, at]) =>
+    env.flatMap(({ valueFrom }, i) => {
+      const name = valueFrom?.fileKeyRef?.volumeName;
+      if (name === undefined) return [];
+      const field = `${at}.env[${i}].valueFrom.fileKeyRef.volumeName`;
+      const volume = spec.volumes?.findLast((each) => each.name === name);
+      if (volume === undefined) return [notFoundValue(field, name)];
+      return volume.emptyDir === undefined ? [invalid(field, name, 'referenced volume must be of type emptyDir')] : [];
+    }),
+  );
 }
 
 function validateDnsConfig(spec: PodSpec, path: string): FieldErrors {
@@ -189,20 +241,23 @@ function validateResourceClaims(claims: readonly PodResourceClaim[], path: strin
 }
 
 const EPHEMERAL_FORBIDDEN = [
-  'lifecycle',
-  'livenessProbe',
   'ports',
-  'readinessProbe',
-  'resizePolicy',
   'resources',
+  'resizePolicy',
+  'restartPolicy',
+  'restartPolicyRules',
+  'livenessProbe',
+  'readinessProbe',
   'startupProbe',
+  'lifecycle',
 ] as const;
 
 function validateEphemeralContainers(
   containers: readonly EphemeralContainer[],
-  spec: PodSpec,
+  context: PodContext,
   path: string,
 ): FieldErrors {
+  const { spec } = context;
   const errors: FieldErrors = [];
   const others = new Set(
     [...(spec.containers ?? []), ...(spec.initContainers ?? [])].map((container) => container.name),
@@ -210,9 +265,7 @@ function validateEphemeralContainers(
   const names = new Set(others);
   containers.forEach((container, i) => {
     const at = `${path}[${i}]`;
-    if (container.name === '') errors.push(required(`${at}.name`));
-    else errors.push(...complaints(`${at}.name`, container.name, dns1123Label(container.name)));
-    if ((container.image ?? '') === '') errors.push(required(`${at}.image`));
+    errors.push(...validateContainer(container, context, at));
     if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
     names.add(container.name);
     const target = container.targetContainerName ?? '';

@@ -6,13 +6,16 @@ import type { FieldErrors } from './field.ts';
 import { forbiddenField, invalid, notSupported } from './field.ts';
 import { validateAnnotations, validateLabels } from './metadata.ts';
 import { validatePodSpec } from './pod-spec.ts';
+import { validatePodAnnotations, validateProfilesMatch } from './pod-annotations.ts';
 
 export function validatePodTemplate(template: PodTemplateSpec, path: string): FieldErrors {
   const { labels, annotations } = template.metadata ?? {};
   const errors = [
     ...validateLabels(labels, `${path}.labels`),
     ...validateAnnotations(annotations, `${path}.annotations`),
+    ...validatePodAnnotations(annotations, template.spec, `${path}.annotations`),
     ...validatePodSpec(template.spec, `${path}.spec`),
+    ...validateProfilesMatch(annotations, template.spec, `${path}.spec`),
   ];
   if ((template.spec.ephemeralContainers ?? []).length > 0) {
     errors.push(forbiddenField(`${path}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template'));

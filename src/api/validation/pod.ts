@@ -14,61 +14,37 @@ import { unifiedDiff } from './unified-diff.ts';
 import { hasFeature } from '../features.ts';
 import type { KubernetesRelease } from '../releases.ts';
 import { validatePodFeatures } from './pod-features.ts';
+import { fieldValues } from '../field-values.ts';
+import { containersWithPath } from './containers.ts';
+import { validateFixedAnnotations, validatePodAnnotations, validateProfilesMatch } from './pod-annotations.ts';
 
-export function validatePodCreate(pod: Pod): FieldErrors {
+/** The rules for every write of a Pod's spec. Models validatePodMetadataAndSpec. */
+function validatePod(pod: Pod): FieldErrors {
+  const { metadata, spec } = pod;
   const errors = [
     ...validateObjectMeta(POD, pod),
-    ...validatePodAnnotations(pod),
-    ...validatePodSpec(pod.spec, 'spec'),
+    ...validatePodAnnotations(metadata.annotations, spec, 'metadata.annotations'),
+    ...validatePodSpec(spec, 'spec', metadata.name),
   ];
+  if ((spec.serviceAccountName ?? '') === '')
+    for (const { field } of fieldValues(pod, 'spec.volumes.projected.sources.serviceAccountToken'))
+      errors.push(forbiddenField(field, 'must not be specified when serviceAccountName is not set'));
+  // A template may have such an image. Its controller then fails to create Pods.
+  for (const [{ image = '' }, at] of containersWithPath(spec, 'spec'))
+    if (image.trim() !== image)
+      errors.push(invalid(`${at}.image`, image, 'must not have leading or trailing whitespace'));
+  return errors;
+}
+
+export function validatePodCreate(pod: Pod): FieldErrors {
+  const errors = validatePod(pod);
   if ((pod.spec.ephemeralContainers ?? []).length > 0) {
     errors.push(forbiddenField('spec.ephemeralContainers', 'cannot be set on create'));
   }
-  if ((pod.spec.serviceAccountName ?? '') === '')
-    (pod.spec.volumes ?? []).forEach(({ projected }, i) =>
-      (projected?.sources ?? []).forEach(({ serviceAccountToken }, j) => {
-        if (serviceAccountToken === undefined) return;
-        const at = `spec.volumes[${i}].projected.sources[${j}].serviceAccountToken`;
-        errors.push(forbiddenField(at, 'must not be specified when serviceAccountName is not set'));
-      }),
-    );
   if ((pod.spec.schedulingGates ?? []).length > 0 && (pod.spec.nodeName ?? '') !== '') {
     errors.push(forbiddenField('spec.nodeName', 'cannot be set until all schedulingGates have been cleared'));
   }
-  return errors;
-}
-
-const MIRROR = 'kubernetes.io/config.mirror';
-const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
-
-function validatePodAnnotations(pod: Pod): FieldErrors {
-  const annotations = pod.metadata.annotations ?? {};
-  const errors: FieldErrors = [];
-  const mirror = annotations[MIRROR];
-  if (mirror !== undefined && (pod.spec.nodeName ?? '') === '') {
-    errors.push(
-      invalid(`metadata.annotations[${MIRROR}]`, mirror, 'must set spec.nodeName if mirror pod annotation is set'),
-    );
-  }
-  const cost = annotations[DELETION_COST];
-  if (cost !== undefined && !(/^(0|-?[1-9]\d*)$/.test(cost) && Math.abs(Number(cost)) <= 2_147_483_647)) {
-    errors.push(invalid(`metadata.annotations[${DELETION_COST}]`, cost, 'must be a 32bit integer'));
-  }
-  return errors;
-}
-
-/** An update cannot turn a static pod into another pod or the reverse. */
-function validateMirrorUpdate(next: Pod, old: Pod): FieldErrors {
-  const after = next.metadata.annotations?.[MIRROR];
-  const before = old.metadata.annotations?.[MIRROR];
-  if (after === before) return [];
-  const path = `metadata.annotations[${MIRROR}]`;
-  return [
-    forbiddenField(
-      path,
-      before === undefined ? 'may not add mirror pod annotation' : 'may not remove or update mirror pod annotation',
-    ),
-  ];
+  return [...errors, ...validateProfilesMatch(pod.metadata.annotations, pod.spec, 'spec')];
 }
 
 const UPDATABLE = [
@@ -82,17 +58,17 @@ const UPDATABLE = [
 export function validatePodUpdate(next: Pod, old: Pod): FieldErrors {
   const errors = [
     ...validateObjectMetaUpdate(next, old),
-    ...validateObjectMeta(POD, next),
-    ...validatePodAnnotations(next),
-    ...validateMirrorUpdate(next, old),
-    ...validatePodSpec(next.spec, 'spec'),
+    ...validatePod(next),
+    ...validateFixedAnnotations(next.metadata.annotations, old.metadata.annotations),
   ];
   for (const key of ['containers', 'initContainers'] as const) {
     if ((next.spec[key] ?? []).length === (old.spec[key] ?? []).length) continue;
     errors.push(forbiddenField(`spec.${key}`, 'pod updates may not add or remove containers'));
     return errors;
   }
-  errors.push(...validateDeadline(next.spec.activeDeadlineSeconds, old.spec.activeDeadlineSeconds));
+  const deadlineErrors = validateDeadline(next.spec.activeDeadlineSeconds, old.spec.activeDeadlineSeconds);
+  errors.push(...deadlineErrors);
+  if (deadlineErrors.length > 0 && next.spec.activeDeadlineSeconds !== undefined) return errors;
   errors.push(...validateAddedTolerations(next.spec.tolerations ?? [], old.spec.tolerations ?? []));
   errors.push(...validateGatesUpdate(next.spec, old.spec));
   if (deepEqual(next.spec, old.spec)) return errors;
@@ -149,18 +125,15 @@ function validateGatedUpdate(next: PodSpec, old: PodSpec): FieldErrors {
     const text = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed';
     return [
       ...errors,
-      invalid(
-        path,
-        after.map((term) => goDump('NodeSelectorTerm', term)),
-        text,
-      ),
+      invalid(path, after.length === 0 ? null : after.map((term) => goDump('NodeSelectorTerm', term)), text),
     ];
   }
   before.forEach((term, i) => {
     const kept = (['matchExpressions', 'matchFields'] as const).every((list) =>
       (term[list] ?? []).every((requirement, j) => deepEqual(requirement, after[i]?.[list]?.[j])),
     );
-    if (kept) return;
+    // An empty term matches no node, so any addition would widen it.
+    if (deepEqual(term, {}) ? deepEqual(after[i], {}) : kept) return;
     const text = 'only additions are allowed (no mutations or deletions)';
     errors.push(invalid(`${path}[${i}]`, goDump('NodeSelectorTerm', after[i]), text));
   });
@@ -216,7 +189,7 @@ export function validatePodStatusUpdate(next: Pod, old: Pod): FieldErrors {
 /** Ephemeral containers can be added but not changed. */
 export function validateEphemeralContainersUpdate(next: Pod, old: Pod): FieldErrors {
   if (isMirrorPod(old)) return [forbiddenField(WHOLE, 'static pods do not support ephemeral containers')];
-  const errors = [...validateObjectMetaUpdate(next, old), ...validatePodSpec(next.spec, 'spec')];
+  const errors = [...validateObjectMetaUpdate(next, old), ...validatePod(next)];
   for (const before of old.spec.ephemeralContainers ?? []) {
     const after = (next.spec.ephemeralContainers ?? []).find((container) => container.name === before.name);
     if (after === undefined) {
@@ -243,7 +216,7 @@ const WHOLE = '[]';
 
 /** The resize subresource changes only resources. */
 export function validatePodResize(next: Pod, old: Pod, release: KubernetesRelease): FieldErrors {
-  const errors = [...validateObjectMetaUpdate(next, old), ...validatePodSpec(next.spec, 'spec')];
+  const errors = [...validateObjectMetaUpdate(next, old), ...validatePod(next)];
   errors.push(...validatePodFeatures(release, POD, next, old));
   if (isMirrorPod(old)) return [forbiddenField(WHOLE, 'static pods cannot be resized')];
   if (old.spec.os?.name === 'windows') return [forbiddenField(WHOLE, 'windows pods cannot be resized')];

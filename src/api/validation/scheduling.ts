@@ -107,6 +107,7 @@ function validatePodAffinityTerm(term: PodAffinityTerm, path: string): FieldErro
   }
   errors.push(...validateLabelKeys(term.matchLabelKeys, term.labelSelector, `${path}.matchLabelKeys`));
   errors.push(...validateLabelKeys(term.mismatchLabelKeys, term.labelSelector, `${path}.mismatchLabelKeys`));
+  errors.push(...validateKeysOutsideSelector(term, path));
   (term.matchLabelKeys ?? []).forEach((key, i) => {
     if (term.mismatchLabelKeys?.includes(key) !== true) return;
     errors.push(invalid(`${path}.matchLabelKeys[${i}]`, key, 'exists in both matchLabelKeys and mismatchLabelKeys'));
@@ -124,6 +125,19 @@ function validateLabelKeys(
   if ((keys ?? []).length === 0) return [];
   if (selector === undefined) return [forbiddenField(path, 'must not be specified when labelSelector is not set')];
   return (keys ?? []).flatMap((key, i) => complaints(`${path}[${i}]`, key, labelKey(key)));
+}
+
+/** The server adds an expression for each of a Pod's matchLabelKeys, so a key is an error when the selector has it twice. */
+function validateKeysOutsideSelector(
+  { matchLabelKeys = [], labelSelector = {} }: Pick<PodAffinityTerm, 'matchLabelKeys' | 'labelSelector'>,
+  path: string,
+): FieldErrors {
+  const seen = new Set(Object.keys(labelSelector.matchLabels ?? {}));
+  return (labelSelector.matchExpressions ?? []).flatMap(({ key }) => {
+    const index = seen.has(key) ? matchLabelKeys.lastIndexOf(key) : -1;
+    seen.add(key);
+    return index < 0 ? [] : [invalid(`${path}[${index}]`, key, 'exists in both matchLabelKeys and labelSelector')];
+  });
 }
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
@@ -152,7 +166,11 @@ function validateToleration(toleration: Toleration, path: string): FieldErrors {
   } else if (operator === 'Exists') {
     if (value !== '')
       errors.push(invalid(`${path}.operator`, value, "value must be empty when `operator` is 'Exists'"));
-  } else errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']));
+  } else {
+    // Upstream lists Lt and Gt only when it rejects them, because their feature gate is off.
+    const gated = operator === 'Lt' || operator === 'Gt' ? ['Lt', 'Gt'] : [];
+    errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists', ...gated]));
+  }
   return effect === '' ? errors : [...errors, ...validateTaintEffect(effect, `${path}.effect`)];
 }
 
@@ -202,6 +220,7 @@ export function validateTopologySpread(constraints: readonly TopologySpreadConst
       }
     }
     errors.push(...validateLabelKeys(constraint.matchLabelKeys, constraint.labelSelector, `${at}.matchLabelKeys`));
+    errors.push(...validateKeysOutsideSelector(constraint, at));
     errors.push(...validateLabelSelector(constraint.labelSelector, `${at}.labelSelector`));
   });
   return errors;

@@ -1,18 +1,11 @@
 // Models ValidateSecurityContext and validatePodSpecSecurityContext of pkg/apis/core/validation.
 import type { Int64 } from '../../lib/json-int64.ts';
-import { dns1123Subdomain } from '../names.ts';
-import type {
-  AppArmorProfile,
-  PodSecurityContext,
-  PodSpec,
-  SeccompProfile,
-  SecurityContext,
-  WindowsSecurityContextOptions,
-} from '../types.gen.ts';
+import type { AppArmorProfile, PodSecurityContext, PodSpec, SeccompProfile, SecurityContext } from '../types.gen.ts';
 import type { FieldErrors } from './field.ts';
-import { complaints, duplicate, invalid, notInSet, notSupported, required } from './field.ts';
+import { duplicate, invalid, notInSet, notSupported, required, tooLong } from './field.ts';
 import { goDump } from './go-dump.ts';
-import { validateDescendingPath } from './volumes.ts';
+import { validateDescendingPath } from './paths.ts';
+import { validateWindowsOptions } from './windows-options.ts';
 
 const MAX_INT32 = 2_147_483_647;
 const SYSCTL = /^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$/;
@@ -47,7 +40,8 @@ export function validatePodSecurityContext(spec: PodSpec, path: string): FieldEr
     ...validateWindowsOptions(context.windowsOptions, `${path}.windowsOptions`),
     ...validateAppArmor(context.appArmorProfile, `${path}.appArmorProfile`),
     ...oneOfSet(context.supplementalGroupsPolicy, ['Merge', 'Strict'], `${path}.supplementalGroupsPolicy`),
-    ...oneOfSet(context.seLinuxChangePolicy, ['MountOption', 'Recursive'], `${path}.seLinuxChangePolicy`),
+    // MountOption needs the feature gate SELinuxMount, which is off.
+    ...oneOfSet(context.seLinuxChangePolicy, ['Recursive'], `${path}.seLinuxChangePolicy`),
   ];
 }
 
@@ -103,7 +97,7 @@ export function validateSecurityContext(
   ];
 }
 
-const PROFILE_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
+export const PROFILE_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 
 function validateProfileType(type: string, name: string, path: string): FieldErrors {
   if (type === '') return [required(`${path}.type`, `type is required when ${name} is set`)];
@@ -124,25 +118,19 @@ function validateSeccomp(profile: SeccompProfile | undefined, path: string): Fie
     : validateDescendingPath(file, at);
 }
 
+const MAX_PROFILE_NAME = 4095;
+
 function validateAppArmor(profile: AppArmorProfile | undefined, path: string): FieldErrors {
   if (profile === undefined) return [];
   const { type, localhostProfile: name } = profile;
   const at = `${path}.localhostProfile`;
   if (type === 'Localhost') {
     if ((name ?? '') === '') return [required(at, 'must be set when AppArmor type is Localhost')];
+    if ((name ?? '').length > MAX_PROFILE_NAME) return [tooLong(at, MAX_PROFILE_NAME)];
     return name === name?.trim() ? [] : [invalid(at, name, 'must not be padded with whitespace')];
   }
   const errors = validateProfileType(type, 'appArmorProfile', path);
   return errors.length > 0 || name === undefined
     ? errors
     : [invalid(at, name, 'can only be set when AppArmor type is Localhost')];
-}
-
-function validateWindowsOptions(options: WindowsSecurityContextOptions | undefined, path: string): FieldErrors {
-  const { gmsaCredentialSpecName: gmsa } = options ?? {};
-  const empty = (['gmsaCredentialSpec', 'runAsUserName'] as const).filter((name) => options?.[name] === '');
-  return [
-    ...(gmsa === undefined ? [] : complaints(`${path}.gmsaCredentialSpecName`, gmsa, dns1123Subdomain(gmsa))),
-    ...empty.map((name) => invalid(`${path}.${name}`, '', `${name} cannot be an empty string`)),
-  ];
 }

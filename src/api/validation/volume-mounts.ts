@@ -2,7 +2,7 @@
 import type { Container, Volume, VolumeDevice, VolumeMount } from '../types.gen.ts';
 import type { FieldErrors } from './field.ts';
 import { forbiddenField, invalid, notFoundValue, notInSet, required } from './field.ts';
-import { validateDescendingPath, validateNoBacksteps } from './volumes.ts';
+import { validateDescendingPath, validateNoBacksteps } from './paths.ts';
 
 type Volumes = ReadonlyMap<string, Volume>;
 

@@ -1,14 +1,33 @@
 // Models ValidateVolumes of pkg/apis/core/validation.
 import { sortedKeys } from '../../lib/order.ts';
-import { dns1123Label } from '../names.ts';
+import { dns1123Label, dns1123Subdomain } from '../names.ts';
 import { parseQuantity } from '../quantity.ts';
 import type { DownwardAPIVolumeFile, KeyToPath, ObjectMeta, ProjectedVolumeSource, Volume } from '../types.gen.ts';
 import { validateFieldRef, validateResourceFieldRef, VOLUME_FIELD_PATHS } from './env.ts';
-import type { FieldError, FieldErrors } from './field.ts';
-import { complaints, duplicate, forbiddenField, invalid, notInSet, required } from './field.ts';
+import type { FieldErrors } from './field.ts';
+import { complaints, duplicate, forbiddenField, invalid, oneOf, required, requiredOr } from './field.ts';
 import { validateAnnotations, validateLabels } from './metadata.ts';
 import { validateDriverName } from './storage.ts';
 import { validateVolumeClaimSpec } from './volume-claim.ts';
+import { quote } from '../status.ts';
+import { validateDescendingPath, validateUnreservedPath } from './paths.ts';
+import {
+  iscsiInterfaceProblems,
+  needs,
+  validateAwsDisk,
+  validateAzureDisk,
+  validateFibreChannel,
+  validateFlexVolume,
+  validateFlocker,
+  validateGceDisk,
+  validateHostPath,
+  validateIscsi,
+  validateNfs,
+  validateQuobyte,
+  validateSource,
+  validateStorageOs,
+  type SourceChecks,
+} from './volume-sources.ts';
 
 export interface VolumesVerdict {
   /** Valid volumes. Containers can mount only these. */
@@ -16,201 +35,110 @@ export interface VolumesVerdict {
   readonly errors: FieldErrors;
 }
 
-export function validateVolumes(volumes: readonly Volume[], path: string): VolumesVerdict {
+/** `podName` is absent for a template. */
+export function validateVolumes(volumes: readonly Volume[], path: string, podName?: string): VolumesVerdict {
   const valid = new Map<string, Volume>();
   const errors: FieldErrors = [];
+  const createdClaims = podName ? volumes.filter((each) => each.ephemeral).map(({ name }) => `${podName}-${name}`) : [];
   volumes.forEach((volume, i) => {
     const at = `${path}[${i}]`;
-    const found = validateSource(volume, at);
-    if (volume.name === '') found.push(required(`${at}.name`));
-    else found.push(...complaints(`${at}.name`, volume.name, dns1123Label(volume.name)));
-    if (valid.has(volume.name)) found.push(duplicate(`${at}.name`, volume.name));
-    if (found.length === 0) valid.set(volume.name, volume);
+    const { name, iscsi, persistentVolumeClaim: claim } = volume;
+    const found = [
+      ...validateSource(volume, SOURCES, at),
+      ...complaints(`${at}.name`, name, iscsiInterfaceProblems(name, iscsi)),
+      ...(podName === undefined ? [] : validateInPod(volume, podName, at)),
+      ...requiredOr(`${at}.name`, name, dns1123Label),
+    ];
+    if (valid.has(name)) found.push(duplicate(`${at}.name`, name));
+    if (found.length === 0) valid.set(name, volume);
     errors.push(...found);
+    if (claim !== undefined && createdClaims.includes(claim.claimName)) {
+      const text = 'must not reference a PVC that gets created for an ephemeral volume';
+      errors.push(invalid(`${at}.persistentVolumeClaim.claimName`, claim.claimName, text));
+    }
   });
   return { valid, errors };
 }
 
-const HOST_PATH_TYPES = [
-  '',
-  'DirectoryOrCreate',
-  'Directory',
-  'FileOrCreate',
-  'File',
-  'Socket',
-  'CharDevice',
-  'BlockDevice',
-];
-
-/** If a volume has two sources, this order decides which one is the error. */
-const SOURCES: readonly (readonly [keyof Volume & string, (volume: Volume, path: string) => FieldErrors])[] = [
-  ['emptyDir', ({ emptyDir }, path) => validateEmptyDir(emptyDir?.sizeLimit, path)],
-  ['hostPath', ({ hostPath }, path) => validateHostPath(hostPath?.path ?? '', hostPath?.type, path)],
-  ['gitRepo', ({ gitRepo }, path) => needs(gitRepo?.repository, `${path}.repository`)],
-  [
-    'gcePersistentDisk',
-    ({ gcePersistentDisk: disk }, path) => [
-      ...needs(disk?.pdName, `${path}.pdName`),
-      ...validatePartition(disk?.partition, path),
-    ],
-  ],
-  [
-    'awsElasticBlockStore',
-    ({ awsElasticBlockStore: disk }, path) => [
-      ...needs(disk?.volumeID, `${path}.volumeID`),
-      ...validatePartition(disk?.partition, path),
-    ],
-  ],
-  [
-    'secret',
-    ({ secret }, path) => [
-      ...needs(secret?.secretName, `${path}.secretName`),
-      ...validateMode(secret?.defaultMode, `${path}.defaultMode`),
-      ...validateItems(secret?.items, `${path}.items`),
-    ],
-  ],
-  ['nfs', ({ nfs }, path) => [...needs(nfs?.server, `${path}.server`), ...validateAbsolute(nfs?.path, `${path}.path`)]],
-  [
-    'iscsi',
-    ({ iscsi }, path) => [...needs(iscsi?.targetPortal, `${path}.targetPortal`), ...needs(iscsi?.iqn, `${path}.iqn`)],
-  ],
-  [
-    'glusterfs',
-    ({ glusterfs }, path) => [
-      ...needs(glusterfs?.endpoints, `${path}.endpoints`),
-      ...needs(glusterfs?.path, `${path}.path`),
-    ],
-  ],
-  ['flocker', ({ flocker }, path) => validateFlocker(flocker, path)],
-  [
-    'persistentVolumeClaim',
-    ({ persistentVolumeClaim }, path) => needs(persistentVolumeClaim?.claimName, `${path}.claimName`),
-  ],
-  [
-    'rbd',
-    ({ rbd }, path) => [
-      ...((rbd?.monitors ?? []).length === 0 ? [required(`${path}.monitors`)] : []),
-      ...needs(rbd?.image, `${path}.image`),
-    ],
-  ],
-  ['cinder', ({ cinder }, path) => needs(cinder?.volumeID, `${path}.volumeID`)],
-  ['cephfs', ({ cephfs }, path) => ((cephfs?.monitors ?? []).length === 0 ? [required(`${path}.monitors`)] : [])],
-  ['quobyte', ({ quobyte }, path) => validateQuobyte(quobyte, path)],
-  [
-    'downwardAPI',
-    ({ downwardAPI }, path) => [
-      ...validateMode(downwardAPI?.defaultMode, `${path}.defaultMode`),
-      ...(downwardAPI?.items ?? []).flatMap((item) => validateDownwardFile(item, path)),
-    ],
-  ],
-  ['fc', ({ fc }, path) => validateFibreChannel(fc, path)],
-  ['flexVolume', ({ flexVolume }, path) => needs(flexVolume?.driver, `${path}.driver`)],
-  [
-    'configMap',
-    ({ configMap }, path) => [
-      ...needs(configMap?.name, `${path}.name`),
-      ...validateMode(configMap?.defaultMode, `${path}.defaultMode`),
-      ...validateItems(configMap?.items, `${path}.items`),
-    ],
-  ],
-  [
-    'azureFile',
-    ({ azureFile }, path) => [
-      ...needs(azureFile?.secretName, `${path}.secretName`),
-      ...needs(azureFile?.shareName, `${path}.shareName`),
-    ],
-  ],
-  ['vsphereVolume', ({ vsphereVolume }, path) => needs(vsphereVolume?.volumePath, `${path}.volumePath`)],
-  ['photonPersistentDisk', ({ photonPersistentDisk }, path) => needs(photonPersistentDisk?.pdID, `${path}.pdID`)],
-  ['portworxVolume', ({ portworxVolume }, path) => needs(portworxVolume?.volumeID, `${path}.volumeID`)],
-  [
-    'azureDisk',
-    ({ azureDisk }, path) => [
-      ...needs(azureDisk?.diskName, `${path}.diskName`),
-      ...needs(azureDisk?.diskURI, `${path}.diskURI`),
-    ],
-  ],
-  ['storageos', ({ storageos }, path) => needs(storageos?.volumeName, `${path}.volumeName`)],
-  [
-    'projected',
-    ({ projected }, path) => [
-      ...validateMode(projected?.defaultMode, `${path}.defaultMode`),
-      ...validateProjections(projected ?? {}, path),
-    ],
-  ],
-  [
-    'scaleIO',
-    ({ scaleIO }, path) =>
-      (['gateway', 'system', 'volumeName'] as const).flatMap((key) => needs(scaleIO?.[key], `${path}.${key}`)),
-  ],
-  ['csi', ({ csi }, path) => validateDriverName(csi?.driver ?? '', `${path}.driver`)],
-  [
-    'ephemeral',
-    ({ ephemeral }, path) => {
-      const at = `${path}.volumeClaimTemplate`;
-      const { metadata, spec } = ephemeral?.volumeClaimTemplate ?? {};
-      if (spec === undefined) return [required(at)];
-      return [
-        ...validateTemplateMeta(metadata, `${at}.metadata`),
-        ...validateAnnotations(metadata?.annotations, `${at}.metadata.annotations`),
-        ...validateLabels(metadata?.labels, `${at}.metadata.labels`),
-        ...validateVolumeClaimSpec(spec, `${at}.spec`),
-      ];
-    },
-  ],
-  ['image', ({ image }, path) => needs(image?.reference, `${path}.reference`)],
-];
-
-/** Upstream's names of these sources in its errors. */
-const SOURCE_NAMES: Readonly<Record<string, string>> = { gcePersistentDisk: 'persistentDisk' };
-const SECOND_SOURCE_NAMES: Readonly<Record<string, string>> = { cephfs: 'cephFS', downwardAPI: 'downwarAPI' };
-
-/** A volume has only one source. */
-export function secondSource(path: string, name: string): FieldError {
-  return forbiddenField(`${path}.${SECOND_SOURCE_NAMES[name] ?? name}`, 'may not specify more than 1 volume type');
+/** A template may leave an image's reference for a webhook to fill in, and its claims have no name yet. */
+function validateInPod({ name, ephemeral, image }: Volume, podName: string, path: string): FieldErrors {
+  if (ephemeral === undefined || podName === '' || name === '') return needs('reference')(image, `${path}.image`);
+  const claim = `${podName}-${name}`;
+  return dns1123Subdomain(claim).map((problem) =>
+    invalid(`${path}.name`, name, `PVC name ${quote(claim)}: ${problem}`),
+  );
 }
 
-function validateSource(volume: Volume, path: string): FieldErrors {
-  const errors: FieldErrors = [];
-  let sources = 0;
-  for (const [name, check] of SOURCES) {
-    if (volume[name] === undefined) continue;
-    if (sources > 0) errors.push(secondSource(path, name));
-    else errors.push(...check(volume, `${path}.${SOURCE_NAMES[name] ?? name}`));
-    sources++;
-  }
-  return sources === 0 ? [required(path, 'must specify a volume type')] : errors;
-}
+const SOURCES: SourceChecks<Volume> = {
+  emptyDir: ({ sizeLimit }, path) => validateEmptyDir(sizeLimit, path),
+  hostPath: validateHostPath,
+  gitRepo: (repo, path) => [
+    ...needs('repository')(repo, path),
+    ...validateDescendingPath(repo.directory ?? '', `${path}.directory`),
+  ],
+  gcePersistentDisk: validateGceDisk,
+  awsElasticBlockStore: validateAwsDisk,
+  secret: (secret, path) => [
+    ...needs('secretName')(secret, path),
+    ...validateMode(secret.defaultMode, `${path}.defaultMode`),
+    ...validateItems(secret.items, `${path}.items`),
+  ],
+  nfs: validateNfs,
+  iscsi: validateIscsi,
+  glusterfs: needs('endpoints', 'path'),
+  flocker: validateFlocker,
+  persistentVolumeClaim: needs('claimName'),
+  rbd: needs('monitors', 'image'),
+  cinder: (cinder, path) => [
+    ...needs('volumeID')(cinder, path),
+    ...needs('name')(cinder.secretRef, `${path}.secretRef`),
+  ],
+  cephfs: needs('monitors'),
+  quobyte: validateQuobyte,
+  downwardAPI: ({ defaultMode, items = [] }, path) => [
+    ...validateMode(defaultMode, `${path}.defaultMode`),
+    ...items.flatMap((item) => validateDownwardFile(item, path)),
+  ],
+  fc: validateFibreChannel,
+  flexVolume: validateFlexVolume,
+  configMap: (configMap, path) => [
+    ...needs('name')(configMap, path),
+    ...validateMode(configMap.defaultMode, `${path}.defaultMode`),
+    ...validateItems(configMap.items, `${path}.items`),
+  ],
+  azureFile: needs('secretName', 'shareName'),
+  vsphereVolume: needs('volumePath'),
+  photonPersistentDisk: needs('pdID'),
+  portworxVolume: needs('volumeID'),
+  azureDisk: validateAzureDisk,
+  storageos: validateStorageOs,
+  projected: (projected, path) => [
+    ...validateMode(projected.defaultMode, `${path}.defaultMode`),
+    ...validateProjections(projected, path),
+  ],
+  scaleIO: needs('gateway', 'system', 'volumeName'),
+  csi: ({ driver, nodePublishSecretRef: secret }, path) => [
+    ...validateDriverName(driver, `${path}.driver`),
+    ...needs('name')(secret, `${path}.nodePublishSecretRef`),
+    // Upstream's path leaves out the reference.
+    ...(secret?.name ? complaints(`${path}.name`, secret.name, dns1123Subdomain(secret.name)) : []),
+  ],
+  ephemeral: ({ volumeClaimTemplate }, path) => {
+    const at = `${path}.volumeClaimTemplate`;
+    const { metadata, spec } = volumeClaimTemplate ?? {};
+    if (spec === undefined) return [required(at)];
+    return [
+      ...validateAnnotations(metadata?.annotations, `${at}.metadata.annotations`),
+      ...validateLabels(metadata?.labels, `${at}.metadata.labels`),
+      ...validateTemplateMeta(metadata, `${at}.metadata`),
+      ...validateVolumeClaimSpec(spec, `${at}.spec`),
+    ];
+  },
+  image: ({ pullPolicy }, path) => validatePullPolicy(pullPolicy, `${path}.pullPolicy`),
+};
 
-export function validateFlocker(flocker: Volume['flocker'], path: string): FieldErrors {
-  const { datasetName = '', datasetUUID = '' } = flocker ?? {};
-  if (datasetName === '' && datasetUUID === '')
-    return [required(path, 'one of datasetName and datasetUUID is required')];
-  return datasetName === '' || datasetUUID === ''
-    ? []
-    : [invalid(path, 'resource', 'datasetName and datasetUUID can not be specified simultaneously')];
-}
-
-const REGISTRIES = 'must be a host:port pair or multiple pairs separated by commas';
-
-export function validateQuobyte(quobyte: Volume['quobyte'], path: string): FieldErrors {
-  const { registry = '', volume = '' } = quobyte ?? {};
-  const errors = registry === '' ? [required(`${path}.registry`, REGISTRIES)] : [];
-  if (registry.split(',').some((pair) => registry !== '' && !/^[^:]+:[^:]+$/.test(pair)))
-    errors.push(invalid(`${path}.registry`, registry, REGISTRIES));
-  return [...errors, ...needs(volume, `${path}.volume`)];
-}
-
-export function validateFibreChannel(fc: Volume['fc'], path: string): FieldErrors {
-  const { targetWWNs = [], wwids = [], lun } = fc ?? {};
-  const at = `${path}.targetWWNs`;
-  if (targetWWNs.length === 0 && wwids.length === 0)
-    return [required(at, 'must specify either targetWWNs or wwids, but not both')];
-  if (targetWWNs.length > 0 && wwids.length > 0)
-    return [invalid(at, targetWWNs, 'targetWWNs and wwids can not be specified simultaneously')];
-  if (targetWWNs.length === 0) return [];
-  if (lun === undefined) return [required(`${path}.lun`, 'lun is required if targetWWNs is specified')];
-  return lun < 0 || lun > 255 ? [invalid(`${path}.lun`, lun, 'must be between 0 and 255, inclusive')] : [];
+export function validatePullPolicy(policy: string | undefined, path: string): FieldErrors {
+  return policy ? oneOf(path, policy, ['Always', 'IfNotPresent', 'Never']) : [required(path)];
 }
 
 /** A template's metadata can have only labels and annotations. Models ValidateTemplateObjectMeta. */
@@ -221,33 +149,10 @@ export function validateTemplateMeta(metadata: Partial<ObjectMeta> | undefined, 
     .map((key) => forbiddenField(`${path}.${key === 'uid' ? 'uID' : key}`, 'cannot be set'));
 }
 
-function needs(value: string | undefined, path: string): FieldErrors {
-  return (value ?? '') === '' ? [required(path)] : [];
-}
-
 function validateEmptyDir(sizeLimit: string | undefined, path: string): FieldErrors {
   return sizeLimit !== undefined && parseQuantity(sizeLimit).nanos < 0n
     ? [forbiddenField(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity')]
     : [];
-}
-
-export function validateHostPath(hostPath: string, type: string | undefined, path: string): FieldErrors {
-  if (hostPath === '') return [required(`${path}.path`)];
-  const errors = validateNoBacksteps(hostPath, `${path}.path`);
-  if (type !== undefined && !HOST_PATH_TYPES.includes(type))
-    errors.push(notInSet(`${path}.type`, type, HOST_PATH_TYPES));
-  return errors;
-}
-
-function validateAbsolute(value: string | undefined, path: string): FieldErrors {
-  const errors = needs(value, path);
-  return value?.startsWith('/') === true ? errors : [...errors, invalid(path, value ?? '', 'must be an absolute path')];
-}
-
-/** Zero stands for the whole disk. */
-function validatePartition(partition = 0, path: string): FieldErrors {
-  const isValid = partition >= 0 && partition <= 255;
-  return isValid ? [] : [invalid(`${path}.partition`, partition, 'must be between 1 and 255, inclusive')];
 }
 
 function validateMode(mode: number | undefined, path: string): FieldErrors {
@@ -260,8 +165,7 @@ function validateItems(items: readonly KeyToPath[] | undefined, path: string): F
   return (items ?? []).flatMap((item, i) => {
     const at = `${path}[${i}]`;
     return [
-      ...needs(item.key, `${at}.key`),
-      ...needs(item.path, `${at}.path`),
+      ...needs('key', 'path')(item, at),
       ...validateUnreservedPath(item.path, `${at}.path`),
       ...validateMode(item.mode, `${at}.mode`),
     ];
@@ -270,10 +174,7 @@ function validateItems(items: readonly KeyToPath[] | undefined, path: string): F
 
 /** Upstream's errors name the volume instead of the file. */
 function validateDownwardFile(item: DownwardAPIVolumeFile, path: string): FieldErrors {
-  const errors: FieldErrors = [
-    ...needs(item.path, `${path}.path`),
-    ...validateUnreservedPath(item.path, `${path}.path`),
-  ];
+  const errors: FieldErrors = [...needs('path')(item, path), ...validateUnreservedPath(item.path, `${path}.path`)];
   if (item.fieldRef !== undefined) {
     errors.push(...validateFieldRef(item.fieldRef, VOLUME_FIELD_PATHS, `${path}.fieldRef`));
     if (item.resourceFieldRef !== undefined) {
@@ -299,7 +200,7 @@ function validateProjections({ sources = [] }: ProjectedVolumeSource, path: stri
     for (const name of ['secret', 'configMap'] as const) {
       const map = source[name];
       if (map === undefined) continue;
-      errors.push(...needs(map.name, `${at}.${name}.name`), ...validateItems(map.items, `${at}.${name}.items`));
+      errors.push(...needs('name')(map, `${at}.${name}`), ...validateItems(map.items, `${at}.${name}.items`));
       for (const item of map.items ?? []) take(item.path, map.name);
     }
     for (const file of downwardAPI?.items ?? []) {
@@ -312,25 +213,10 @@ function validateProjections({ sources = [] }: ProjectedVolumeSource, path: stri
       if (seconds < 600) errors.push(invalid(place, seconds, 'may not specify a duration less than 10 minutes'));
       if (seconds > 4_294_967_296)
         errors.push(invalid(place, seconds, 'may not specify a duration larger than 2^32 seconds'));
-      errors.push(...needs(token.path, `${path}.path`), ...validateUnreservedPath(token.path, `${path}.path`));
+      errors.push(...needs('path')(token, path), ...validateUnreservedPath(token.path, `${path}.path`));
     }
     if (Object.keys(source).length > 1)
       errors.push(forbiddenField(at, 'may not specify more than 1 volume type per source'));
   });
   return errors;
-}
-
-export function validateDescendingPath(value: string, path: string): FieldErrors {
-  if (value.startsWith('/')) return [invalid(path, value, 'must be a relative path')];
-  return validateNoBacksteps(value, path);
-}
-
-/** The kubelet keeps its own links under names that start with two dots. Models ValidateLocalNonReservedPath. */
-function validateUnreservedPath(value: string, path: string): FieldErrors {
-  const errors = validateDescendingPath(value, path);
-  return /^\.\.[^/]/.test(value) ? [...errors, invalid(path, value, "must not start with '..'")] : errors;
-}
-
-export function validateNoBacksteps(value: string, path: string): FieldErrors {
-  return value.split('/').includes('..') ? [invalid(path, value, "must not contain '..'")] : [];
 }

@@ -9,9 +9,7 @@ import { AGE, ageOf, NAME, UNSET } from '../../table.ts';
 import type { PersistentVolumeClaim } from '../../types.gen.ts';
 import { validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { PERSISTENT_VOLUME_CLAIM } from './kind.ts';
-import { validateClaim, validateClaimUpdate } from './validation.ts';
-
-const OLD_CLASS = 'volume.beta.kubernetes.io/storage-class';
+import { OLD_CLASS, validateClaim, validateClaimUpdate } from './validation.ts';
 
 /** Models GetWarningsForPersistentVolumeClaim. */
 function claimWarnings({ metadata, spec }: PersistentVolumeClaim): string[] {
@@ -41,14 +39,14 @@ export const persistentVolumeClaimDefinition = define<PersistentVolumeClaim>({
   },
   prepareForCreate(claim) {
     claim.status = { phase: 'Pending' };
-    if (!isCopyable(claim)) delete claim.spec.dataSource;
     // The feature CrossNamespaceVolumeDataSource is off.
     if ((claim.spec.dataSourceRef?.namespace ?? '') !== '') delete claim.spec.dataSourceRef;
+    if (!keepsDataSource(claim)) delete claim.spec.dataSource;
     completeDataSources(claim);
   },
   prepareForUpdate(next, old) {
     keepStatus(next, old);
-    if (old.spec.dataSource === undefined && !isCopyable(next)) delete next.spec.dataSource;
+    if (old.spec.dataSource === undefined && !keepsDataSource(next)) delete next.spec.dataSource;
     completeDataSources(next);
   },
   warnings: claimWarnings,
@@ -86,7 +84,8 @@ export const persistentVolumeClaimDefinition = define<PersistentVolumeClaim>({
 });
 
 /** Other data sources belong in dataSourceRef. Models EnforceDataSourceBackwardsCompatibility. */
-function isCopyable({ spec: { dataSource } }: Mutable<PersistentVolumeClaim>): boolean {
+function keepsDataSource({ spec: { dataSource, dataSourceRef } }: Mutable<PersistentVolumeClaim>): boolean {
+  if (dataSourceRef !== undefined) return true;
   const { kind } = dataSource ?? {};
   if (kind === 'PersistentVolumeClaim') return (dataSource?.apiGroup ?? '') === '';
   return kind === 'VolumeSnapshot' && dataSource?.apiGroup === 'snapshot.storage.k8s.io';

@@ -14,12 +14,18 @@ export function validateClaim(claim: PersistentVolumeClaim): FieldErrors {
   return [...validateObjectMeta(PERSISTENT_VOLUME_CLAIM, claim), ...validateVolumeClaimSpec(claim.spec, 'spec')];
 }
 
+export const OLD_CLASS = 'volume.beta.kubernetes.io/storage-class';
 const SIZE = 'spec.resources.requests.storage';
 const CLASS = 'spec.volumeAttributesClassName';
 
 export function validateClaimUpdate(next: PersistentVolumeClaim, old: PersistentVolumeClaim): FieldErrors {
   const errors = [...validateObjectMetaUpdate(next, old), ...validateClaim(next)];
-  const before = comparable(old.spec, next.spec);
+  const [annotated, wasAnnotated] = [next, old].map(({ metadata }) => metadata.annotations?.[OLD_CLASS]);
+  const movesClass =
+    annotated === undefined && old.spec.storageClassName === undefined && next.spec.storageClassName === wasAnnotated;
+  if (!movesClass && (annotated ?? '') !== (wasAnnotated ?? ''))
+    errors.push(invalid(`metadata.annotations.${OLD_CLASS}`, annotated ?? '', IMMUTABLE));
+  const before = comparable(old.spec, next.spec, wasAnnotated);
   const after = next.status?.phase === 'Bound' ? withoutUpdates(next.spec, old.spec) : next.spec;
   if (!deepEqual(before, after)) {
     const text = (spec: PersistentVolumeClaimSpec): string =>
@@ -45,13 +51,18 @@ function sizeOf({ resources }: PersistentVolumeClaimSpec): string {
   return resources?.requests?.['storage'] ?? '0';
 }
 
-/** The volume can be set once, and so can a missing class. */
-function comparable(old: PersistentVolumeClaimSpec, next: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
+/** The volume can be set once, and so can a missing class, unless the deprecated annotation names another. */
+function comparable(
+  old: PersistentVolumeClaimSpec,
+  next: PersistentVolumeClaimSpec,
+  annotated: string | undefined,
+): PersistentVolumeClaimSpec {
   const { volumeName, storageClassName } = next;
+  const maySetClass = old.storageClassName === undefined && (annotated ?? storageClassName) === storageClassName;
   return {
     ...old,
     ...((old.volumeName ?? '') === '' && volumeName !== undefined ? { volumeName } : {}),
-    ...(old.storageClassName === undefined && storageClassName !== undefined ? { storageClassName } : {}),
+    ...(maySetClass && storageClassName !== undefined ? { storageClassName } : {}),
   };
 }
 

@@ -1,9 +1,9 @@
 // Models ValidatePersistentVolume and ValidatePersistentVolumeUpdate of pkg/apis/core/validation.
-import { deepEqual } from '../../../lib/json.ts';
+import { deepClone, deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { dns1123Label, dns1123Subdomain } from '../../names.ts';
-import { parseQuantity } from '../../quantity.ts';
-import type { PersistentVolume, PersistentVolumeSpec } from '../../types.gen.ts';
+import { parseQuantity, quantityValue } from '../../quantity.ts';
+import type { PersistentVolume, PersistentVolumeSpec, VolumeNodeAffinity } from '../../types.gen.ts';
 import type { FieldErrors } from '../../validation/field.ts';
 import {
   complaints,
@@ -21,17 +21,37 @@ import { validateNodeSelector } from '../../validation/scheduling.ts';
 import { unifiedDiff } from '../../validation/unified-diff.ts';
 import { validateDriverName } from '../../validation/storage.ts';
 import { validateAccessModes, validateVolumeMode } from '../../validation/volume-claim.ts';
-import {
-  secondSource,
-  validateFibreChannel,
-  validateFlocker,
-  validateHostPath,
-  validateQuobyte,
-} from '../../validation/volumes.ts';
 import { PERSISTENT_VOLUME } from './kind.ts';
+import {
+  iscsiInterfaceProblems,
+  needs,
+  validateAwsDisk,
+  validateAzureDisk,
+  validateFibreChannel,
+  validateFlexVolume,
+  validateFlocker,
+  validateGceDisk,
+  validateHostPath,
+  validateIscsi,
+  validateNfs,
+  validateQuobyte,
+  validateSource,
+  validateStorageOs,
+  type SourceChecks,
+} from '../../validation/volume-sources.ts';
+import type { Mutable } from '../../defaults/mutable.ts';
 
 export function validateVolume(volume: PersistentVolume): FieldErrors {
-  return [...validateObjectMeta(PERSISTENT_VOLUME, volume), ...validateSpec(volume.spec, 'spec')];
+  const { metadata, spec } = volume;
+  return [
+    ...validateObjectMeta(PERSISTENT_VOLUME, volume),
+    ...complaints(
+      'spec.iscsi.targetportal',
+      spec.iscsi?.targetPortal,
+      iscsiInterfaceProblems(metadata.name, spec.iscsi),
+    ),
+    ...validateSpec(spec, 'spec'),
+  ];
 }
 
 const POLICIES = ['Delete', 'Recycle', 'Retain'];
@@ -45,7 +65,13 @@ function validateSpec(spec: PersistentVolumeSpec, path: string): FieldErrors {
   if (policy !== '' && !POLICIES.includes(policy))
     errors.push(notInSet(`${path}.persistentVolumeReclaimPolicy`, policy, POLICIES));
   errors.push(...validateNodeAffinity(spec, `${path}.nodeAffinity`));
-  errors.push(...validateSource(spec, path));
+  errors.push(...validateSource(spec, SOURCES, path));
+  if (spec.local !== undefined && spec.nodeAffinity === undefined)
+    errors.push(required(`${path}.nodeAffinity`, 'Local volume requires node affinity'));
+  if (policy === 'Recycle' && /^(\/\.{0,2})+$/.test(spec.hostPath?.path ?? '')) {
+    const text = "may not be 'recycle' for a hostPath mount of '/'";
+    errors.push(forbiddenField(`${path}.persistentVolumeReclaimPolicy`, text));
+  }
   if (storageClassName !== '')
     errors.push(...complaints(`${path}.storageClassName`, storageClassName, dns1123Subdomain(storageClassName)));
   errors.push(...validateVolumeMode(spec.volumeMode, `${path}.volumeMode`));
@@ -65,6 +91,8 @@ function validateCapacity(capacity: PersistentVolumeSpec['capacity'], path: stri
   if (names.length !== 1 || names[0] !== 'storage') errors.push(notSupported(path, capacity, ['storage']));
   for (const name of names) {
     const amount = capacity?.[name] ?? '0';
+    if (quantityValue(amount) < 0)
+      errors.push(invalid(`${path}[${name}]`, quantityValue(amount), 'must be a valid resource quantity'));
     if (parseQuantity(amount).nanos <= 0n)
       errors.push(invalid(`${path}[${name}]`, amount, 'must be greater than zero'));
   }
@@ -78,63 +106,48 @@ function validateNodeAffinity({ nodeAffinity }: PersistentVolumeSpec, path: stri
   return validateNodeSelector(nodeAffinity.required.nodeSelectorTerms ?? [], `${path}.required`);
 }
 
-/** The sources in the order of upstream's checks, with their required fields. */
-const SOURCES: readonly (readonly [keyof PersistentVolumeSpec, ...string[]])[] = [
-  ['hostPath'],
-  ['gcePersistentDisk', 'pdName'],
-  ['awsElasticBlockStore', 'volumeID'],
-  ['glusterfs', 'endpoints', 'path'],
-  ['flocker'],
-  ['nfs', 'server', 'path'],
-  ['rbd', 'monitors', 'image'],
-  ['quobyte'],
-  ['cephfs', 'monitors'],
-  ['iscsi', 'targetPortal', 'iqn'],
-  ['cinder', 'volumeID'],
-  ['fc'],
-  ['flexVolume', 'driver'],
-  ['azureFile', 'secretName', 'shareName'],
-  ['vsphereVolume', 'volumePath'],
-  ['photonPersistentDisk', 'pdID'],
-  ['portworxVolume', 'volumeID'],
-  ['azureDisk', 'diskName', 'diskURI'],
-  ['scaleIO', 'gateway', 'system', 'volumeName'],
-  ['local', 'path'],
-  ['storageos', 'volumeName'],
-  ['csi'],
-];
-
-function validateSource(spec: PersistentVolumeSpec, path: string): FieldErrors {
-  const [first, ...others] = SOURCES.filter(([source]) => spec[source] !== undefined);
-  if (first === undefined) return [required(path, 'must specify a volume type')];
-  const [source, ...fields] = first;
-  const given = spec[source] as Readonly<Record<string, unknown>>;
-  const at = `${path}.${source === 'gcePersistentDisk' ? 'persistentDisk' : source}`;
-  const errors = fields
-    .filter((field) => [undefined, ''].includes(given[field] as string | undefined))
-    .map((field) => required(`${at}.${field}`));
-  errors.push(...validateMore(spec, at));
-  const { hostPath, persistentVolumeReclaimPolicy: policy } = spec;
-  if (source === 'hostPath') errors.push(...validateHostPath(hostPath?.path ?? '', hostPath?.type, `${path}.hostPath`));
-  if (source === 'local' && spec.nodeAffinity?.required === undefined)
-    errors.push(required(`${path}.nodeAffinity`, 'Local volume requires node affinity'));
-  errors.push(...others.map(([name]) => secondSource(path, name)));
-  if (policy === 'Recycle' && /^\/+$/.test(hostPath?.path ?? '')) {
-    const text = "may not be 'recycle' for a hostPath mount of '/'";
-    errors.push(forbiddenField(`${path}.persistentVolumeReclaimPolicy`, text));
-  }
-  return errors;
-}
-
-/** Rules of sources beyond their required fields. */
-function validateMore({ nfs, flocker, quobyte, fc, csi }: PersistentVolumeSpec, path: string): FieldErrors {
-  if (path.endsWith('.nfs') && nfs?.path.startsWith('/') === false)
-    return [invalid(`${path}.path`, nfs.path, 'must be an absolute path')];
-  if (path.endsWith('.flocker')) return validateFlocker(flocker, path);
-  if (path.endsWith('.quobyte')) return validateQuobyte(quobyte, path);
-  if (path.endsWith('.fc')) return validateFibreChannel(fc, path);
-  return path.endsWith('.csi') ? validateCsi(csi, path) : [];
-}
+const SOURCES: SourceChecks<PersistentVolumeSpec> = {
+  hostPath: validateHostPath,
+  gcePersistentDisk: validateGceDisk,
+  awsElasticBlockStore: validateAwsDisk,
+  glusterfs: (source, path) => {
+    const { endpointsNamespace: namespace } = source;
+    const errors = needs('endpoints', 'path')(source, path);
+    if (namespace === undefined) return errors;
+    const problems =
+      namespace === ''
+        ? ['if the endpointnamespace is set, it must be a valid namespace name']
+        : dns1123Label(namespace);
+    return [...errors, ...complaints(`${path}.endpointsNamespace`, namespace, problems)];
+  },
+  flocker: validateFlocker,
+  nfs: validateNfs,
+  rbd: needs('monitors', 'image'),
+  quobyte: validateQuobyte,
+  cephfs: needs('monitors'),
+  iscsi: (iscsi, path) => [...validateIscsi(iscsi, path), ...needs('name')(iscsi.secretRef, `${path}.secretRef`)],
+  cinder: (cinder, path) => [
+    ...needs('volumeID')(cinder, path),
+    ...needs('name', 'namespace')(cinder.secretRef, `${path}.secretRef`),
+  ],
+  fc: validateFibreChannel,
+  flexVolume: validateFlexVolume,
+  azureFile: (file, path) => [
+    ...needs('secretName', 'shareName')(file, path),
+    ...(file.secretNamespace === '' ? [required(`${path}.secretNamespace`)] : []),
+  ],
+  vsphereVolume: needs('volumePath'),
+  photonPersistentDisk: needs('pdID'),
+  portworxVolume: needs('volumeID'),
+  azureDisk: validateAzureDisk,
+  scaleIO: needs('gateway', 'system', 'volumeName'),
+  local: validateHostPath,
+  storageos: (source, path) => [
+    ...validateStorageOs(source, path),
+    ...needs('namespace')(source.secretRef, `${path}.secretRef`),
+  ],
+  csi: validateCsi,
+};
 
 const CSI_SECRETS = [
   'controllerPublishSecretRef',
@@ -156,12 +169,39 @@ function validateCsi(csi: PersistentVolumeSpec['csi'], path: string): FieldError
 }
 
 function sourceOf(spec: PersistentVolumeSpec): object {
-  return Object.fromEntries(SOURCES.flatMap(([name]) => (spec[name] === undefined ? [] : [[name, spec[name]]])));
+  return Object.fromEntries(Object.entries(spec).filter(([name]) => Object.hasOwn(SOURCES, name)));
+}
+
+/** A volume may get a Secret for expansion later. */
+function withoutAddedSecret(next: PersistentVolumeSpec, old: PersistentVolumeSpec): PersistentVolumeSpec {
+  if (next.csi === undefined || old.csi?.controllerExpandSecretRef !== undefined) return next;
+  const { controllerExpandSecretRef: _, ...csi } = next.csi;
+  return { ...next, csi };
+}
+
+const GA_LABELS: Readonly<Record<string, string>> = {
+  'failure-domain.beta.kubernetes.io/zone': 'topology.kubernetes.io/zone',
+  'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',
+  'beta.kubernetes.io/os': 'kubernetes.io/os',
+  'beta.kubernetes.io/arch': 'kubernetes.io/arch',
+  'beta.kubernetes.io/instance-type': 'node.kubernetes.io/instance-type',
+};
+
+/** The old affinity, with the beta labels that the new one replaces with their GA labels. */
+function withGaLabels(old: VolumeNodeAffinity, next: VolumeNodeAffinity | undefined): VolumeNodeAffinity {
+  const upgraded = deepClone(old) as Mutable<VolumeNodeAffinity>;
+  upgraded.required?.nodeSelectorTerms.forEach(({ matchExpressions = [] }, i) =>
+    matchExpressions.forEach((requirement, j) => {
+      const key = next?.required?.nodeSelectorTerms?.[i]?.matchExpressions?.[j]?.key;
+      if (key !== undefined && key === GA_LABELS[requirement.key]) requirement.key = key;
+    }),
+  );
+  return upgraded;
 }
 
 export function validateVolumeUpdate(next: PersistentVolume, old: PersistentVolume): FieldErrors {
   const errors = [...validateObjectMetaUpdate(next, old), ...validateVolume(next)];
-  const [before, after] = [sourceOf(old.spec), sourceOf(next.spec)];
+  const [before, after] = [sourceOf(old.spec), sourceOf(withoutAddedSecret(next.spec, old.spec))];
   if (!deepEqual(before, after)) {
     const text = (source: object): string => JSON.stringify(goDump('PersistentVolumeSource', source), undefined, 1);
     const rule = 'spec.persistentvolumesource is immutable after creation';
@@ -169,9 +209,16 @@ export function validateVolumeUpdate(next: PersistentVolume, old: PersistentVolu
   }
   if (next.spec.volumeMode !== old.spec.volumeMode) errors.push(invalid('volumeMode', next.spec.volumeMode, IMMUTABLE));
   const { nodeAffinity } = old.spec;
-  if (nodeAffinity !== undefined && !deepEqual(nodeAffinity, next.spec.nodeAffinity))
+  if (
+    nodeAffinity !== undefined &&
+    !deepEqual(withGaLabels(nodeAffinity, next.spec.nodeAffinity), next.spec.nodeAffinity)
+  )
     errors.push(
-      invalid('nodeAffinity', next.spec.nodeAffinity, `${IMMUTABLE}, except for updating from beta label to GA`),
+      invalid(
+        'nodeAffinity',
+        next.spec.nodeAffinity && goDump('VolumeNodeAffinity', next.spec.nodeAffinity),
+        `${IMMUTABLE}, except for updating from beta label to GA`,
+      ),
     );
   if (old.spec.volumeAttributesClassName !== undefined && next.spec.volumeAttributesClassName === undefined)
     errors.push(forbiddenField('spec.volumeAttributesClassName', 'update from non-nil value to nil is forbidden'));
