@@ -39,6 +39,6 @@ export function defaultEndpointSlice(slice: Mutable<EndpointSlice>): void {
 }
 
 /** Traffic from outside the cluster can reach the service. */
-function isExternal({ type, externalIPs }: Mutable<Service>['spec']): boolean {
+export function isExternal({ type, externalIPs }: Service['spec']): boolean {
   return type === 'NodePort' || type === 'LoadBalancer' || (type === 'ClusterIP' && (externalIPs ?? []).length > 0);
 }

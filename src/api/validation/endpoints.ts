@@ -4,14 +4,16 @@ import { ENDPOINTS } from '../kinds/endpoints/kind.ts';
 import { dns1123Label, dns1123Subdomain, labelValue, portNumber, qualifiedName } from '../names.ts';
 import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints } from '../types.gen.ts';
 import type { FieldErrors } from './field.ts';
-import { complaints, duplicate, IMMUTABLE, invalid, notInSet, required, tooMany } from './field.ts';
-import { isIP, isIPv4 } from './ip.ts';
+import { complaints, duplicate, IMMUTABLE, invalid, notInSet, required, requiredOr, tooMany } from './field.ts';
+import { addressValue, formatIpv6, isIP, isIPv4 } from './ip.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from './metadata.ts';
+import { quote } from '../status.ts';
 
 const IP_TEXT = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP'];
 const MAX_ENDPOINTS = 1000;
 const MAX_ADDRESSES = 100;
+const MAX_HINTS = 8;
 const MAX_PORTS = 20_000;
 
 export function validateEndpoints(endpoints: Endpoints): FieldErrors {
@@ -42,6 +44,9 @@ function validateSubsets(subsets: readonly EndpointSubset[]): FieldErrors {
       errors.push(...complaints(`${place}.port`, port.port, portNumber(port.port)));
       if (!PROTOCOLS.includes(port.protocol ?? ''))
         errors.push(notInSet(`${place}.protocol`, port.protocol ?? '', PROTOCOLS));
+      const { appProtocol } = port;
+      if (appProtocol !== undefined)
+        errors.push(...complaints(`${place}.appProtocol`, appProtocol, qualifiedName(appProtocol)));
     });
     return errors;
   });
@@ -66,10 +71,10 @@ export function validateReachable(ip: string, path: string): FieldErrors {
   if (ip.startsWith('127.') || ip === '::1') {
     return [invalid(path, ip, 'may not be in the loopback range (127.0.0.0/8, ::1/128)')];
   }
-  if (ip.startsWith('169.254.') || /^fe[89ab]/i.test(ip)) {
+  if (ip.startsWith('169.254.') || /^fe[89ab][\da-f]:/i.test(ip)) {
     return [invalid(path, ip, 'may not be in the link-local range (169.254.0.0/16, fe80::/10)')];
   }
-  return ip.startsWith('224.0.0.')
+  return /^(224\.0\.0\.|ff[\da-f]2:)/i.test(ip)
     ? [invalid(path, ip, 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)')]
     : [];
 }
@@ -100,9 +105,12 @@ function validateSlice(slice: EndpointSlice): FieldErrors {
     if (addresses.length > MAX_ADDRESSES) errors.push(tooMany(at, addresses.length, MAX_ADDRESSES));
     addresses.forEach((address, j) => {
       const place = `${at}[${j}]`;
-      if (addressType === 'FQDN') errors.push(...complaints(place, address, dns1123Subdomain(address)));
-      if (!addressType.startsWith('IPv')) return;
+      if (addressType === 'FQDN') errors.push(...requiredOr(place, address, domainNameProblems));
+      if (addressType !== 'IPv4' && addressType !== 'IPv6') return;
       if (!isIP(address)) return void errors.push(invalid(place, address, IP_TEXT));
+      const canonical = addressType === 'IPv6' && !isIPv4(address) ? formatIpv6(addressValue(address)) : address;
+      if (canonical !== address)
+        return void errors.push(invalid(place, address, `must be in canonical form (${quote(canonical)})`));
       if ((addressType === 'IPv4') !== isIPv4(address))
         errors.push(invalid(at, address, `must be an ${addressType} address`));
       errors.push(...validateReachable(address, place));
@@ -125,6 +133,15 @@ function validateSlice(slice: EndpointSlice): FieldErrors {
   return errors;
 }
 
+/** Models IsFullyQualifiedDomainName. */
+function domainNameProblems(text: string): string[] {
+  const name = text.replace(/\.$/, '');
+  const problems = dns1123Subdomain(name);
+  if (problems.length > 0) return [problems.join(',')];
+  if (!name.includes('.')) return ['should be a domain with at least two segments separated by dots'];
+  return name.split('.').flatMap(dns1123Label).slice(0, 1);
+}
+
 function validatePlace({ hostname, nodeName, hints }: Endpoint, path: string): FieldErrors {
   const errors: FieldErrors = [];
   if (nodeName !== undefined) errors.push(...complaints(`${path}.nodeName`, nodeName, dns1123Subdomain(nodeName)));
@@ -132,11 +149,14 @@ function validatePlace({ hostname, nodeName, hints }: Endpoint, path: string): F
   for (const [list, rule] of [
     ['forZones', labelValue],
     ['forNodes', dns1123Subdomain],
-  ] as const)
-    (hints?.[list] ?? []).forEach(({ name }, i, all) => {
+  ] as const) {
+    const all = hints?.[list] ?? [];
+    if (all.length > MAX_HINTS) return [...errors, tooMany(`${path}.hints.${list}`, all.length, MAX_HINTS)];
+    all.forEach(({ name }, i) => {
       const at = `${path}.hints.${list}[${i}].name`;
       if (all.findIndex((other) => other.name === name) < i) errors.push(duplicate(at, name));
       errors.push(...complaints(at, name, rule(name)));
     });
+  }
   return errors;
 }

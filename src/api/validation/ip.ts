@@ -49,3 +49,12 @@ export function addressValue(address: string): bigint {
     .map((half) => (half === '' ? '' : half.split(':').map(digitsOf).join('')));
   return BigInt(`0x${head}${tail.padStart(32 - head.length, '0')}`);
 }
+
+/** The canonical form of RFC 5952, in which `::` stands for the first of the longest runs of zeros. */
+export function formatIpv6(value: bigint): string {
+  const groups = Array.from({ length: 8 }, (_, i) => BigInt.asUintN(16, value >> BigInt(112 - 16 * i)).toString(16));
+  const text = groups.join(':');
+  const [longest] = [...text.matchAll(/\b0(?::0)+\b/g)].toSorted((a, b) => b[0].length - a[0].length);
+  if (longest === undefined) return text;
+  return `${text.slice(0, Math.max(0, longest.index - 1))}::${text.slice(longest.index + longest[0].length + 1)}`;
+}

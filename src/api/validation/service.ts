@@ -1,5 +1,4 @@
 // Models ValidateService and ValidateServiceUpdate of pkg/apis/core/validation.
-import { deepEqual } from '../../lib/json.ts';
 import { SERVICE } from '../kinds/service/kind.ts';
 import { dns1123Label, dns1123Subdomain, portNumber, qualifiedName } from '../names.ts';
 import type { Service, ServicePort, ServiceSpec } from '../types.gen.ts';
@@ -12,6 +11,7 @@ import {
   invalid,
   notInSet,
   notSupported,
+  oneOf,
   required,
 } from './field.ts';
 import { validateReachable } from './endpoints.ts';
@@ -21,6 +21,7 @@ import { validateLabels, validateObjectMeta, validateObjectMetaUpdate } from './
 import { validatePortNumberOrName } from './probes.ts';
 import { hasFeature } from '../features.ts';
 import type { KubernetesRelease } from '../releases.ts';
+import { isExternal } from '../defaults/service.ts';
 
 const TYPES = ['ClusterIP', 'NodePort', 'LoadBalancer', 'ExternalName'];
 const IP_TEXT = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
@@ -30,9 +31,11 @@ export function isHeadless(spec: ServiceSpec): boolean {
   return spec.clusterIPs?.[0] === 'None' || spec.clusterIP === 'None';
 }
 
+export const mayHaveNodePorts = ({ type }: ServiceSpec): boolean => type === 'NodePort' || type === 'LoadBalancer';
+
 export function validateService(service: Service, release: KubernetesRelease): FieldErrors {
   const nameRule = hasFeature(release, 'RelaxedServiceNameValidation') ? 'label' : SERVICE.nameRule;
-  return [...validateObjectMeta({ ...SERVICE, nameRule }, service), ...validateServiceSpec(service.spec)];
+  return [...validateObjectMeta({ ...SERVICE, nameRule }, service), ...validateServiceFields(service)];
 }
 
 export function validateServiceUpdate(next: Service, old: Service): FieldErrors {
@@ -40,48 +43,56 @@ export function validateServiceUpdate(next: Service, old: Service): FieldErrors 
     ...validateObjectMetaUpdate(next, old),
     ...validateClusterIPUpdate(next.spec, old.spec),
     ...validateBalancerUpdate(next.spec, old.spec),
-    ...validateServiceSpec(next.spec),
+    ...validateServiceFields(next),
   ];
 }
 
-function validateServiceSpec(spec: ServiceSpec): FieldErrors {
+const TOPOLOGY_MODE = 'service.kubernetes.io/topology-mode';
+export const TOPOLOGY_HINTS = 'service.kubernetes.io/topology-aware-hints';
+const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+
+function validateServiceFields({ metadata: { annotations = {} }, spec }: Service): FieldErrors {
   const errors: FieldErrors = [];
   const { type = '', ports = [] } = spec;
+  const { [TOPOLOGY_MODE]: mode, [TOPOLOGY_HINTS]: hints = mode } = annotations;
+  if (mode !== undefined && mode !== hints) {
+    const text = `must match annotations[${TOPOLOGY_HINTS}] when both are specified`;
+    errors.push(invalid(`metadata.annotations[${TOPOLOGY_MODE}]`, mode, text));
+  }
   if (ports.length === 0 && !isHeadless(spec) && type !== 'ExternalName') errors.push(required('spec.ports'));
   errors.push(...validateByType(spec));
-  errors.push(...validatePorts(spec, ports));
+  const names = new Set<string>();
+  ports.forEach((port, i) => errors.push(...validatePort(port, ports.length > 1, names, `spec.ports[${i}]`)));
   errors.push(...validateLabels(spec.selector, 'spec.selector'));
   errors.push(...validateAffinity(spec));
-  if (type === '') errors.push(required('spec.type'));
-  else if (!TYPES.includes(type)) errors.push(notInSet('spec.type', type, TYPES));
+  if (type !== 'ExternalName') errors.push(...validateClusterIPs(spec));
   (spec.externalIPs ?? []).forEach((ip, i) => {
     const at = `spec.externalIPs[${i}]`;
     errors.push(...(isIP(ip) ? validateReachable(ip, at) : [invalid(at, ip, IP_TEXT)]));
   });
-  errors.push(...validateLoadBalancer(spec));
-  errors.push(...validateTraffic(spec));
-  return [...errors, ...validateClusterIPs(spec)];
+  if (type === '') errors.push(required('spec.type'));
+  else if (!TYPES.includes(type)) errors.push(notInSet('spec.type', type, TYPES));
+  errors.push(...validateUniquePorts(spec, ports));
+  errors.push(...validateSourceRanges(spec, annotations[SOURCE_RANGES]), ...validateLoadBalancer(spec));
+  return [...errors, ...validateTraffic(spec)];
 }
 
 function validateByType(spec: ServiceSpec): FieldErrors {
-  if ((spec.type === 'NodePort' || spec.type === 'LoadBalancer') && isHeadless(spec)) {
+  if (mayHaveNodePorts(spec) && isHeadless(spec)) {
     return [invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${spec.type} services`)];
   }
   if (spec.type !== 'ExternalName') return [];
-  const errors: FieldErrors = [];
-  if ((spec.clusterIPs ?? []).length > 0) {
-    errors.push(forbiddenField('spec.clusterIPs', 'may not be set for ExternalName services'));
-  }
+  const errors = (['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const)
+    .filter((field) => spec[field] !== undefined)
+    .map((field) => forbiddenField(`spec.${field}`, 'may not be set for ExternalName services'));
   const name = (spec.externalName ?? '').replace(/\.$/, '');
   if (name === '') errors.push(required('spec.externalName'));
-  else errors.push(...complaints('spec.externalName', spec.externalName, dns1123Subdomain(name)));
+  else errors.push(...complaints('spec.externalName', name, dns1123Subdomain(name)));
   return errors;
 }
 
-function validatePorts(spec: ServiceSpec, ports: readonly ServicePort[]): FieldErrors {
+function validateUniquePorts(spec: ServiceSpec, ports: readonly ServicePort[]): FieldErrors {
   const errors: FieldErrors = [];
-  const names = new Set<string>();
-  ports.forEach((port, i) => errors.push(...validatePort(port, ports.length > 1, names, `spec.ports[${i}]`)));
   const nodePorts = new Set<string>();
   const seen = new Set<string>();
   ports.forEach((port, i) => {
@@ -142,19 +153,23 @@ function validateAffinity(spec: ServiceSpec): FieldErrors {
   ];
 }
 
+/** The annotation counts only if the field is empty. */
+function validateSourceRanges(spec: ServiceSpec, annotation: string | undefined): FieldErrors {
+  const { loadBalancerSourceRanges: listed } = spec;
+  if (listed === undefined && annotation === undefined) return [];
+  const path = listed === undefined ? `metadata.annotations[${SOURCE_RANGES}]` : 'spec.LoadBalancerSourceRanges';
+  const errors =
+    spec.type === 'LoadBalancer' ? [] : [forbiddenField(path, "may only be used when `type` is 'LoadBalancer'")];
+  const ranges = listed ?? (annotation?.trim() ? annotation.split(',') : []);
+  ranges.forEach((range, i) => {
+    const text = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
+    if (!isCidr(range.trim())) errors.push(invalid(listed === undefined ? path : `${path}[${i}]`, range.trim(), text));
+  });
+  return errors;
+}
+
 function validateLoadBalancer(spec: ServiceSpec): FieldErrors {
   const errors: FieldErrors = [];
-  const path = 'spec.LoadBalancerSourceRanges';
-  if ((spec.loadBalancerSourceRanges ?? []).length > 0) {
-    if (spec.type !== 'LoadBalancer') {
-      errors.push(forbiddenField(path, "may only be used when `type` is 'LoadBalancer'"));
-    }
-    spec.loadBalancerSourceRanges?.forEach((text, i) => {
-      if (!isCidr(text.trim())) {
-        errors.push(invalid(`${path}[${i}]`, text, 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'));
-      }
-    });
-  }
   if (spec.allocateLoadBalancerNodePorts !== undefined && spec.type !== 'LoadBalancer') {
     errors.push(forbiddenField('spec.allocateLoadBalancerNodePorts', "may only be used when `type` is 'LoadBalancer'"));
   }
@@ -162,18 +177,16 @@ function validateLoadBalancer(spec: ServiceSpec): FieldErrors {
   if (loadBalancerClass !== undefined) {
     const at = 'spec.loadBalancerClass';
     if (spec.type !== 'LoadBalancer') errors.push(forbiddenField(at, "may only be used when `type` is 'LoadBalancer'"));
-    errors.push(...complaints(at, loadBalancerClass, qualifiedName(loadBalancerClass)));
+    else errors.push(...complaints(at, loadBalancerClass, qualifiedName(loadBalancerClass)));
   }
   return errors;
 }
 
 function validateTraffic(spec: ServiceSpec): FieldErrors {
   const errors: FieldErrors = [];
-  const isNamed = spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0;
-  const external = spec.type === 'NodePort' || spec.type === 'LoadBalancer' || isNamed;
   const policy = spec.externalTrafficPolicy;
   if (policy !== undefined) {
-    if (!external) {
+    if (!isExternal(spec)) {
       errors.push(invalid('spec.externalTrafficPolicy', policy, 'may only be set for externally-accessible services'));
     } else if (policy !== 'Cluster' && policy !== 'Local') {
       errors.push(notSupported('spec.externalTrafficPolicy', policy, ['Cluster', 'Local']));
@@ -190,7 +203,7 @@ function validateTraffic(spec: ServiceSpec): FieldErrors {
         "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'",
       ),
     );
-  }
+  } else if (health !== 0) errors.push(...complaints('spec.healthCheckNodePort', health, portNumber(health)));
   const internal = spec.internalTrafficPolicy;
   if (internal === undefined && ['ClusterIP', 'NodePort', 'LoadBalancer'].includes(spec.type ?? '')) {
     errors.push(required('spec.internalTrafficPolicy'));
@@ -208,75 +221,40 @@ function validateTraffic(spec: ServiceSpec): FieldErrors {
 const POLICIES = ['SingleStack', 'PreferDualStack', 'RequireDualStack'];
 
 function validateClusterIPs(spec: ServiceSpec): FieldErrors {
-  const errors: FieldErrors = [];
-  const { ipFamilies = [], clusterIPs = [], ipFamilyPolicy } = spec;
-  if (spec.type === 'ExternalName') {
-    if (ipFamilies.length > 0)
-      errors.push(forbiddenField('spec.ipFamilies', 'may not be set for ExternalName services'));
-    if (ipFamilyPolicy !== undefined) {
-      errors.push(forbiddenField('spec.ipFamilyPolicy', 'may not be set for ExternalName services'));
-    }
-    return errors;
-  }
-  if (ipFamilyPolicy !== undefined && !POLICIES.includes(ipFamilyPolicy)) {
-    errors.push(notInSet('spec.ipFamilyPolicy', ipFamilyPolicy, POLICIES));
-  }
-  const seen = new Set<string>();
-  ipFamilies.forEach((family, i) => {
-    if (family !== 'IPv4' && family !== 'IPv6')
-      errors.push(notSupported(`spec.ipFamilies[${i}]`, family, ['IPv4', 'IPv6']));
-    if (seen.has(family)) errors.push(duplicate(`spec.ipFamilies[${i}]`, family));
-    seen.add(family);
-  });
-  errors.push(...validateClusterIPList(spec.clusterIP ?? '', clusterIPs));
-  clusterIPs.forEach((ip, i) => {
-    if (ip === 'None' || ip === '') return;
-    const family = ipFamilies[i];
-    if (!isIP(ip)) errors.push(invalid(`spec.clusterIPs[${i}]`, ip, IP_TEXT));
-    else if (family !== undefined && (family === 'IPv4') !== isIPv4(ip) && (family === 'IPv6') !== isIPv6(ip)) {
-      errors.push(
-        invalid(`spec.clusterIPs[${i}]`, ip, `expected an ${family} value as indicated by \`ipFamilies[${i}]\``),
-      );
-    }
-  });
-  return errors;
-}
-
-/** The list and the deprecated field must agree. */
-function validateClusterIPList(clusterIP: string, clusterIPs: readonly string[]): FieldErrors {
+  const { ipFamilies = [], clusterIP = '', clusterIPs = [], ipFamilyPolicy } = spec;
   const path = 'spec.clusterIPs';
   const errors: FieldErrors = [];
-  if (clusterIP === '' && clusterIPs.length > 0) {
+  if (clusterIP === '' && clusterIPs.length > 0)
     errors.push(invalid(path, clusterIPs, 'must be empty when `clusterIP` is not specified'));
-  } else if (clusterIPs.length > 0 && clusterIPs[0] !== clusterIP) {
+  else if (clusterIP !== '' && clusterIPs[0] !== clusterIP)
     errors.push(invalid(path, clusterIPs, 'first value must match `clusterIP`'));
-  }
-  if (clusterIPs.length > 1 && clusterIPs.includes('None')) {
-    errors.push(invalid(path, clusterIPs, "'None' must be the first and only value"));
-  }
+  ipFamilies.forEach((family, i) => {
+    errors.push(...oneOf(`spec.ipFamilies[${i}]`, family, ['IPv4', 'IPv6']));
+    if (ipFamilies.indexOf(family) < i) errors.push(duplicate(`spec.ipFamilies[${i}]`, family));
+  });
+  if (ipFamilyPolicy !== undefined && !POLICIES.includes(ipFamilyPolicy))
+    errors.push(notInSet('spec.ipFamilyPolicy', ipFamilyPolicy, POLICIES));
+  clusterIPs.forEach((ip, i) => {
+    if (i > 0 || ip !== 'None') errors.push(...complaints(`${path}[${i}]`, ip, isIP(ip) ? [] : [IP_TEXT]));
+    else if (clusterIPs.length > 1) errors.push(invalid(path, clusterIPs, "'None' must be the first and only value"));
+  });
   if (clusterIPs.length > 2) errors.push(invalid(path, clusterIPs, 'may only hold up to 2 values'));
+  if (!clusterIPs.every(isIP)) return errors;
+  if (clusterIPs.length > 1 && new Set(clusterIPs.map(isIPv4)).size < 2)
+    errors.push(invalid(path, clusterIPs, 'may specify no more than one IP for each IP family'));
+  clusterIPs.forEach((ip, i) => {
+    const family = ipFamilies[i];
+    if (family === (isIPv4(ip) ? 'IPv6' : 'IPv4'))
+      errors.push(invalid(`${path}[${i}]`, ip, `expected an ${family} value as indicated by \`ipFamilies[${i}]\``));
+  });
   return errors;
 }
 
 /** The address cannot change while the service has one. */
 function validateClusterIPUpdate(next: ServiceSpec, old: ServiceSpec): FieldErrors {
-  if (next.type === 'ExternalName' || old.type === 'ExternalName') return [];
-  const before = old.clusterIPs ?? [];
-  const after = next.clusterIPs ?? [];
-  const errors: FieldErrors = [];
-  if ((before[0] ?? '') !== '' && !deepEqual(before[0], after[0])) {
-    errors.push(invalid('spec.clusterIPs[0]', after, 'may not change once set'));
-  }
-  const family = old.ipFamilies?.[0];
-  if (
-    family !== undefined &&
-    next.ipFamilies?.[0] !== undefined &&
-    next.ipFamilies[0] !== family &&
-    errors.length > 0
-  ) {
-    errors.push(invalid('spec.ipFamilies[0]', next.ipFamilies, 'may not change once set'));
-  }
-  return errors;
+  const [before] = old.clusterIPs ?? [];
+  if (next.type === 'ExternalName' || before === undefined || before === next.clusterIPs?.[0]) return [];
+  return [invalid('spec.clusterIPs[0]', next.clusterIPs, 'may not change once set')];
 }
 
 /** The class and the port for health checks stay while the type stays. */
@@ -308,17 +286,23 @@ export function validateServiceStatus(next: Service, old: Service): FieldErrors 
   return errors;
 }
 
-/** The IPv4 cluster's allocator rejects other families with these texts. */
-export function validateFamilies(spec: ServiceSpec): FieldErrors {
-  if (spec.type === 'ExternalName' || mayHaveAnyFamily(spec)) return [];
+/** The allocator checks addresses and families before anything else, in a cluster with only IPv4. Models initIPFamilyFields. */
+export function validateFamilies(spec: ServiceSpec, old: ServiceSpec): FieldErrors {
+  if (spec.type === 'ExternalName') return [];
+  const errors = validateClusterIPs(spec);
+  if (errors.length > 0) return errors;
   const { ipFamilies: families = [], ipFamilyPolicy: policy, clusterIPs = [] } = spec;
-  if (new Set(families).size > 1 && policy === 'SingleStack') {
-    const wanted = "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are specified";
-    return [invalid('spec.ipFamilyPolicy', policy, wanted)];
-  }
-  const foreign = clusterIPs.findIndex((ip, i) => isIPv6(ip) && families[i] !== 'IPv6');
+  const rejectPolicy = (text: string): number => errors.push(invalid('spec.ipFamilyPolicy', policy, text));
+  if (policy === 'SingleStack') {
+    const dualStack = "must be 'RequireDualStack' or 'PreferDualStack' when multiple";
+    if (clusterIPs.length === 2) rejectPolicy(`${dualStack} cluster IPs are specified`);
+    if (families.length === 2) rejectPolicy(`${dualStack} IP families are specified`);
+  } else if (families.length === 1 && old.ipFamilies?.length === 2)
+    rejectPolicy("must be 'SingleStack' to release the secondary IP family");
+  const foreign = clusterIPs.findIndex((ip, i) => isIPv6(ip) && i >= families.length);
   if (foreign >= 0)
-    return [invalid(`spec.clusterIPs[${foreign}]`, clusterIPs, 'IPv6 is not configured on this cluster')];
+    errors.push(invalid(`spec.clusterIPs[${foreign}]`, clusterIPs, 'IPv6 is not configured on this cluster'));
+  if (errors.length > 0 || mayHaveAnyFamily(spec)) return errors;
   const isDual = policy === 'RequireDualStack';
   return [
     ...(isDual

@@ -194,6 +194,15 @@ describe('a pod', () => {
 });
 
 describe('a service', () => {
+  it.each(['POST', 'PUT'])('releases what it reserved when validation rejects its %s', async (method) => {
+    const { call } = await createHarness();
+    const spec = { type: 'NodePort', clusterIP: '10.96.0.77', ports: [{ port: 80, nodePort: 30077 }] };
+    const path = method === 'PUT' ? `${services}/Bad` : services;
+    const rejected = await call(method, path, { metadata: { name: 'Bad' }, spec });
+    expect(rejected.body.message).toContain('Service "Bad" is invalid: metadata.name');
+    expect((await call('POST', services, { metadata: { name: 'good' }, spec })).status).toBe(201);
+  });
+
   it('gets an address and node ports and releases them', async () => {
     const harness = await createHarness();
     const { call, etcd } = harness;

@@ -1,7 +1,7 @@
 // Models Kubernetes' libraries for IP addresses and ranges.
 import { formatIpv4 } from '../../../lib/ipv4.ts';
 import { quote } from '../../status.ts';
-import { addressValue, isCidr, isIP, isIPv4 } from '../../validation/ip.ts';
+import { addressValue, formatIpv6, isCidr, isIP, isIPv4 } from '../../validation/ip.ts';
 import { CelError, Opaque, succeeds, type Functions } from '../values.ts';
 
 export const IP = 'net.IP';
@@ -22,16 +22,7 @@ function read(text: string): Address {
   return { bits: 128, value };
 }
 
-/** As RFC 5952: `::` stands for the first of the longest runs of zeros. */
-function write({ bits, value }: Address): string {
-  if (bits === 32) return formatIpv4(Number(value));
-  const text = Array.from({ length: 8 }, (_, i) => BigInt.asUintN(16, value >> BigInt(112 - 16 * i)).toString(16)).join(
-    ':',
-  );
-  const [longest] = [...text.matchAll(/\b0(?::0)+\b/g)].toSorted((a, b) => b[0].length - a[0].length);
-  if (longest === undefined) return text;
-  return `${text.slice(0, Math.max(0, longest.index - 1))}::${text.slice(longest.index + longest[0].length + 1)}`;
-}
+const write = ({ bits, value }: Address): string => (bits === 32 ? formatIpv4(Number(value)) : formatIpv6(value));
 
 const ipOf = (address: Address): Ip => new Opaque(IP, address, write(address));
 const cidrOf = (address: Address, prefix: number): Cidr =>

@@ -1,20 +1,22 @@
 import { shared, type Mutable } from '../../defaults/mutable.ts';
-import { defaultService } from '../../defaults/service.ts';
+import { defaultService, isExternal } from '../../defaults/service.ts';
 import { define } from '../../definition.ts';
 import type { Service, ServiceSpec } from '../../types.gen.ts';
 import {
   isHeadless,
   mayHaveAnyFamily,
-  validateFamilies,
+  mayHaveNodePorts,
+  TOPOLOGY_HINTS,
   validateService,
   validateServiceStatus,
   validateServiceUpdate,
 } from '../../validation/service.ts';
-import { rangeWarnings } from '../../validation/ip.ts';
+import { isIPv6, rangeWarnings } from '../../validation/ip.ts';
 import { SERVICE } from './kind.ts';
 import { serviceTable } from './table.ts';
 import { hasFeature } from '../../features.ts';
 import type { KubernetesRelease } from '../../releases.ts';
+import { deepEqual } from '../../../lib/json.ts';
 
 type Spec = Mutable<ServiceSpec>;
 
@@ -26,15 +28,16 @@ export const serviceDefinition = define<Service>({
     service.status = { loadBalancer: {} };
     const { spec } = service;
     if ((spec.clusterIP ?? '') !== '' && (spec.clusterIPs ?? []).length === 0) spec.clusterIPs = [spec.clusterIP ?? ''];
-    defaultFamilies(spec);
+    defaultFamilies(spec, {});
   },
   prepareForUpdate: (service, old) => {
     service.status = shared(old.status ?? {});
     dropWhatTypeForbids(service.spec, old.spec);
     keepAllocated(service.spec, old.spec);
     normalizeClusterIPs(service.spec, old.spec);
+    defaultFamilies(service.spec, old.spec);
   },
-  validate: (service, release) => [...validateService(service, release), ...validateFamilies(service.spec)],
+  validate: validateService,
   validateUpdate: validateServiceUpdate,
   validateStatusUpdate: validateServiceStatus,
   warnings: serviceWarnings,
@@ -46,9 +49,8 @@ function serviceWarnings({ metadata, spec }: Service, _isNew: boolean, release: 
   const { type = 'ClusterIP', loadBalancerIP = '', externalIPs = [], externalName = '' } = spec;
   const warnings: string[] = [];
   const ignored = (field: string, when: string): void => void warnings.push(`spec.${field} is ignored ${when}`);
-  const old = 'service.kubernetes.io/topology-aware-hints';
-  if (metadata.annotations?.[old] !== undefined)
-    warnings.push(`annotation ${old} is deprecated, please use service.kubernetes.io/topology-mode instead`);
+  if (metadata.annotations?.[TOPOLOGY_HINTS] !== undefined)
+    warnings.push(`annotation ${TOPOLOGY_HINTS} is deprecated, please use service.kubernetes.io/topology-mode instead`);
   if (type === 'ClusterIP' && isHeadless(spec)) {
     if (loadBalancerIP !== '') ignored('loadBalancerIP', 'for headless services');
     if (externalIPs.length > 0) ignored('externalIPs', 'for headless services');
@@ -66,13 +68,17 @@ function serviceWarnings({ metadata, spec }: Service, _isNew: boolean, release: 
 }
 
 /** Defaults of an IPv4 cluster. */
-function defaultFamilies(spec: Spec): void {
+function defaultFamilies(spec: Spec, old: ServiceSpec): void {
   if (spec.type === 'ExternalName') return;
   const isFree = mayHaveAnyFamily(spec);
-  spec.ipFamilyPolicy ??= isFree ? 'RequireDualStack' : 'SingleStack';
-  const [first = 'IPv4', ...more] = spec.ipFamilies ?? [];
-  const other = first === 'IPv4' ? 'IPv6' : 'IPv4';
-  spec.ipFamilies = [first, ...(isFree && more.length === 0 && spec.ipFamilyPolicy !== 'SingleStack' ? [other] : more)];
+  spec.ipFamilyPolicy ??= old.ipFamilyPolicy ?? (isFree ? 'RequireDualStack' : 'SingleStack');
+  // The allocator has its own error for an IPv6 address without a family.
+  if (spec.ipFamilies === undefined && isIPv6(spec.clusterIP ?? '')) return;
+  const isReduced = spec.ipFamilies?.length === 1 && old.ipFamilies?.length === 2;
+  const families = (spec.ipFamilies ??= ['IPv4']);
+  if (spec.ipFamilyPolicy === 'SingleStack') {
+    if (deepEqual(families, old.ipFamilies)) families.length = 1;
+  } else if (isFree && families.length === 1 && !isReduced) families.push(families[0] === 'IPv4' ? 'IPv6' : 'IPv4');
 }
 
 function needsClusterIP(spec: ServiceSpec): boolean {
@@ -91,11 +97,7 @@ function needsHealthCheck(spec: ServiceSpec): boolean {
 function keepAllocated(next: Spec, old: ServiceSpec): void {
   if (needsClusterIP(old) && needsClusterIP(next)) {
     if ((next.clusterIP ?? '') === '' && old.clusterIP !== undefined) next.clusterIP = old.clusterIP;
-    if ((next.clusterIPs ?? []).length === 0 && next.clusterIP === old.clusterIP) {
-      if (old.clusterIPs !== undefined) next.clusterIPs = [...old.clusterIPs];
-    }
-    if (next.ipFamilies === undefined && old.ipFamilies !== undefined) next.ipFamilies = [...old.ipFamilies];
-    if (next.ipFamilyPolicy === undefined && old.ipFamilyPolicy !== undefined) next.ipFamilyPolicy = old.ipFamilyPolicy;
+    if (old.clusterIPs !== undefined) next.clusterIPs ??= [...old.clusterIPs];
   }
   if (needsNodePort(old) && needsNodePort(next)) keepNodePorts(next, old);
   if (needsHealthCheck(old) && needsHealthCheck(next) && old.healthCheckNodePort !== undefined) {
@@ -107,7 +109,7 @@ function keepNodePorts(next: Spec, old: ServiceSpec): void {
   const taken = new Set((next.ports ?? []).map((port) => port.nodePort ?? 0));
   for (const port of next.ports ?? []) {
     if ((port.nodePort ?? 0) !== 0) continue;
-    const before = (old.ports ?? []).find((each) => each.port === port.port && each.protocol === port.protocol);
+    const before = (old.ports ?? []).find((each) => each.name === port.name);
     const nodePort = before?.nodePort ?? 0;
     if (nodePort !== 0 && !taken.has(nodePort)) port.nodePort = nodePort;
   }
@@ -125,20 +127,19 @@ function normalizeClusterIPs(next: Spec, old: ServiceSpec): void {
 /** A change of type removes the old type's fields, unless the body changes them. Models dropTypeDependentFields. */
 function dropWhatTypeForbids(next: Spec, old: ServiceSpec): void {
   if (needsClusterIP(old) && !needsClusterIP(next)) {
-    if (next.clusterIP === old.clusterIP) {
+    if (next.clusterIP === old.clusterIP && deepEqual(next.clusterIPs ?? old.clusterIPs, old.clusterIPs)) {
       delete next.clusterIP;
       delete next.clusterIPs;
     }
-    delete next.ipFamilies;
-    delete next.ipFamilyPolicy;
+    if (deepEqual(next.ipFamilies, old.ipFamilies)) delete next.ipFamilies;
+    if (next.ipFamilyPolicy === old.ipFamilyPolicy) delete next.ipFamilyPolicy;
     delete next.internalTrafficPolicy;
   }
-  if (needsNodePort(old) && !needsNodePort(next)) {
-    const before = new Set((old.ports ?? []).map((port) => port.nodePort ?? 0));
-    for (const port of next.ports ?? []) if (before.has(port.nodePort ?? 0)) delete port.nodePort;
-  }
-  const external = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || spec.type === 'LoadBalancer';
-  if (external(old) && !external(next) && next.externalTrafficPolicy === old.externalTrafficPolicy) {
+  const { ports = [] } = next;
+  const before = (old.ports ?? []).map((port) => port.nodePort);
+  if (!mayHaveNodePorts(next) && ports.every(({ nodePort }) => nodePort === undefined || before.includes(nodePort)))
+    for (const port of ports) delete port.nodePort;
+  if (isExternal(old) && !isExternal(next) && next.externalTrafficPolicy === old.externalTrafficPolicy) {
     delete next.externalTrafficPolicy;
   }
   if (needsHealthCheck(old) && !needsHealthCheck(next) && next.healthCheckNodePort === old.healthCheckNodePort) {

@@ -115,10 +115,10 @@ async function createNamed(
   const prepared = rules.stamp?.(plain, formatTime(server.env.now()), attributes.user) ?? plain;
   if (isFirst) attributes.request?.stages.enter('validate');
   else if (attributes.request) attributes.request.stages.name = prepared.metadata.name;
-  reject(validateCreate(kind, prepared, server.release) ?? validatePrivileged(server, kind, prepared));
   const reservation = await rules.reserveForCreate?.(server, prepared, dryRun);
   const complete = reservation?.object ?? prepared;
   try {
+    reject(validateCreate(kind, complete, server.release) ?? validatePrivileged(server, kind, complete));
     if (isFirst) {
       for (const text of warningsFor(kind, complete, true, server.release)) attributes.warnings.push(text);
       authorizeCreation(server, attributes);

@@ -230,9 +230,9 @@ class Update {
     });
     const prepared = prepareForCreate(kind, identified);
     attributes.request?.stages.enter('validate');
-    reject(validateCreate(kind, prepared, this.#server.release) ?? validatePrivileged(this.#server, kind, prepared));
     this.reservation = await this.#resource.rules.reserveForCreate?.(this.#server, prepared, this.#plan.dryRun);
     const complete = this.reservation?.object ?? prepared;
+    reject(validateCreate(kind, complete, this.#server.release) ?? validatePrivileged(this.#server, kind, complete));
     this.#warn(complete);
     authorizeCreation(this.#server, attributes);
     await checkAdmission(this.#server, attributes, complete, undefined);

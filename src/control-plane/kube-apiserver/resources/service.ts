@@ -4,10 +4,12 @@ import type { StatusCause } from '../../../api/types.gen.ts';
 import type { Reservation, Rules, Server } from '../server.ts';
 import { SERVICE } from '../../../api/kinds/index.ts';
 import { keyOf } from '../../../api/scheme.ts';
-import { invalid } from '../../../api/status.ts';
+import { internalError, invalid, plainError } from '../../../api/status.ts';
 import { AllocationError, type Owner } from '../services/ip-allocator.ts';
 import { withMember } from '../storage/objects.ts';
 import { DEFAULT_RULES } from './rules.ts';
+import { causesOf } from '../../../api/validation/field.ts';
+import { mayHaveNodePorts, validateFamilies } from '../../../api/validation/service.ts';
 
 export const serviceRules: Rules = {
   ...DEFAULT_RULES,
@@ -73,11 +75,17 @@ async function reserve(
     throw invalid({ group: '', kind: 'Service' }, object.metadata.name, causes);
   };
   let spec = specOf(object);
+  const errors = validateFamilies(spec, before);
+  if (errors.length > 0) fail(causesOf(errors));
   try {
-    if (needsClusterIp(spec) && spec.clusterIP !== 'None') {
-      spec = await takeClusterIp(server, spec, before, owner, dryRun, undo, fail);
+    // A Service keeps the address that it has. Validation rejects a request for another.
+    if (needsClusterIp(spec) && spec.clusterIP !== 'None' && before.clusterIP === undefined) {
+      spec = await takeClusterIp(server, spec, owner, dryRun, undo, fail);
     }
-    spec = await takeNodePorts(server, spec, before, owner, dryRun, undo, fail);
+    const take = portTaker(server, owner, dryRun, undo);
+    spec = await takeNodePorts(spec, current && before, take, fail);
+    if (needsHealthCheckNodePort(spec) && !needsHealthCheckNodePort(before))
+      spec = await takeHealthCheckPort(spec, take);
   } catch (error) {
     await revert();
     throw error;
@@ -101,15 +109,12 @@ type Fail = (causes: readonly StatusCause[]) => never;
 async function takeClusterIp(
   server: Server,
   spec: ServiceSpec,
-  before: ServiceSpec,
   owner: Owner,
   dryRun: boolean,
   undo: Undo,
   fail: Fail,
 ): Promise<ServiceSpec> {
   const wanted = spec.clusterIPs?.[0] ?? spec.clusterIP ?? '';
-  if (wanted !== '' && allocatedIps(before).includes(wanted))
-    return { ...spec, clusterIP: wanted, clusterIPs: [wanted] };
   try {
     let ip = wanted;
     if (ip === '') ip = await server.serviceIps.takeNext(owner, dryRun);
@@ -123,56 +128,66 @@ async function takeClusterIp(
   }
 }
 
-async function takeNodePorts(
-  server: Server,
-  spec: ServiceSpec,
-  before: ServiceSpec,
-  owner: Owner,
-  dryRun: boolean,
-  undo: Undo,
-  fail: Fail,
-): Promise<ServiceSpec> {
-  if (!needsNodePort(spec)) return spec;
-  const mine = new Set(nodePortsOf(before));
-  const ports: ServicePort[] = [];
-  for (const [i, port] of (spec.ports ?? []).entries()) {
-    const nodePort = port.nodePort ?? 0;
-    const shared = ports.find((other) => other.port === port.port && other.protocol !== port.protocol)?.nodePort ?? 0;
-    if (nodePort === 0 && shared !== 0) ports.push({ ...port, nodePort: shared });
-    else if (mine.has(nodePort)) ports.push(port);
-    else {
-      const field = `spec.ports[${i}].nodePort`;
-      const taken = await takeNodePort(server, nodePort, owner, field, dryRun, undo, fail);
-      mine.add(taken);
-      ports.push({ ...port, nodePort: taken });
-    }
-  }
-  const withPorts = { ...spec, ports };
-  if (!needsHealthCheckNodePort(spec) || before.healthCheckNodePort !== undefined) return withPorts;
-  const wanted = spec.healthCheckNodePort ?? 0;
-  return {
-    ...withPorts,
-    healthCheckNodePort: await takeNodePort(server, wanted, owner, 'spec.healthCheckNodePort', dryRun, undo, fail),
+/** Reserves the wanted port, or any free one for 0. Throws AllocationError. */
+type TakePort = (wanted: number, field: string) => Promise<number>;
+
+/** A dry run gets placeholders above the default range, as upstream's does. */
+const LAST_PLACEHOLDER = 32_768;
+
+function portTaker({ nodePorts }: Server, owner: Owner, dryRun: boolean, undo: Undo): TakePort {
+  const taken: number[] = [];
+  return async (wanted, field) => {
+    let port = wanted;
+    if (taken.includes(port)) throw new AllocationError('provided port is already allocated');
+    if (port !== 0) await nodePorts.take(port, dryRun);
+    else if (dryRun) port = (taken.length === 0 ? LAST_PLACEHOLDER : Math.max(...taken)) + 1;
+    else port = await nodePorts.takeNext(owner, field);
+    taken.push(port);
+    if (!dryRun) undo.push(() => nodePorts.release(port));
+    return port;
   };
 }
 
-async function takeNodePort(
-  server: Server,
-  wanted: number,
-  owner: Owner,
-  field: string,
-  dryRun: boolean,
-  undo: Undo,
+/** In a new Service, ports with the same number share a node port. `before` is absent then. */
+async function takeNodePorts(
+  spec: ServiceSpec,
+  before: ServiceSpec | undefined,
+  take: TakePort,
   fail: Fail,
-): Promise<number> {
+): Promise<ServiceSpec> {
+  if (!mayHaveNodePorts(spec) || spec.ports === undefined) return spec;
+  const ports: ServicePort[] = [];
+  for (const [i, port] of spec.ports.entries()) {
+    if (port.nodePort === undefined && !needsNodePort(spec)) {
+      ports.push(port);
+      continue;
+    }
+    const sharing = before ? [] : [...ports, ...spec.ports].filter((other) => other.port === port.port);
+    const wanted = port.nodePort ?? sharing.find((other) => other.nodePort !== undefined)?.nodePort ?? 0;
+    const holders = before ? [...(before.ports ?? []), ...ports] : ports.filter((other) => other.port === port.port);
+    const field = `spec.ports[${i}].nodePort`;
+    let nodePort = wanted;
+    try {
+      if (!holders.some((other) => other.nodePort === wanted)) nodePort = await take(wanted, field);
+    } catch (error) {
+      if (!(error instanceof AllocationError)) throw error;
+      if (wanted === 0) throw internalError(`failed to allocate a nodePort: ${error.message}`);
+      fail([{ reason: 'FieldValueInvalid', message: `Invalid value: ${wanted}: ${error.message}`, field }]);
+    }
+    if (before && ports.some((other) => other.nodePort === nodePort && other.protocol === port.protocol))
+      throw plainError(`duplicate nodePort: {${port.protocol} ${nodePort}}`);
+    ports.push({ ...port, nodePort });
+  }
+  return { ...spec, ports };
+}
+
+async function takeHealthCheckPort(spec: ServiceSpec, take: TakePort): Promise<ServiceSpec> {
+  const { healthCheckNodePort: wanted = 0 } = spec;
   try {
-    let port = wanted;
-    if (port === 0) port = await server.nodePorts.takeNext(owner, field, dryRun);
-    else await server.nodePorts.take(port, dryRun);
-    if (!dryRun) undo.push(() => server.nodePorts.release(port));
-    return port;
+    return { ...spec, healthCheckNodePort: await take(wanted, 'spec.healthCheckNodePort') };
   } catch (error) {
     if (!(error instanceof AllocationError)) throw error;
-    return fail([{ reason: 'FieldValueInvalid', message: `Invalid value: ${wanted}: ${error.message}`, field }]);
+    const which = wanted === 0 ? 'a' : 'requested';
+    throw internalError(`failed to allocate ${which} HealthCheck NodePort ${wanted}: ${error.message}`);
   }
 }

@@ -25,6 +25,8 @@ export class PortAllocator {
 
   async take(port: number, dryRun: boolean): Promise<void> {
     if (port < this.#from || port >= this.#from + this.#size) {
+      // Upstream's dry run only checks that the port isn't taken.
+      if (dryRun) return;
       throw new AllocationError(
         `provided port is not in the valid range. The range of valid ports is ${this.#from}-${this.#from + this.#size - 1}`,
       );
@@ -38,7 +40,7 @@ export class PortAllocator {
   }
 
   /** Reserves a free port. It prefers the upper part, so that the lower one stays free for explicit requests. */
-  async takeNext(owner: Owner, field: string, dryRun: boolean): Promise<number> {
+  async takeNext(owner: Owner, field: string): Promise<number> {
     const { choices } = this.#env;
     const subject = `port ${owner.subject} ${field}`;
     let taken = 0;
@@ -48,7 +50,6 @@ export class PortAllocator {
       const offset = freeFrom(bits, reserved, this.#size, random) ?? freeFrom(bits, 0, reserved, random);
       if (offset === undefined) throw new AllocationError('range is full');
       taken = this.#from + offset;
-      if (dryRun) return false;
       const isFree = (port: string): boolean => {
         const index = Number(port) - this.#from;
         return Number.isInteger(index) && index >= 0 && index < this.#size && !has(bits, index);
