@@ -11,6 +11,7 @@ import { apiVersionOf, KINDS, parseApiVersion } from './scheme.ts';
 import { badRequest, quote } from './status.ts';
 import { strictPatchProblems, strictProblems } from './strict.ts';
 import type { KubernetesRelease } from './releases.ts';
+import { TEMPLATE_GENERATION } from './pod-templates.ts';
 
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
@@ -91,7 +92,15 @@ export function decodeAs(
   release?: KubernetesRelease,
   stored?: object,
 ): Decoded {
-  return customOf(kind)?.decode(value) ?? decode(kind.type, value, release, stored);
+  const decoded = customOf(kind)?.decode(value) ?? decode(kind.type, value, release, stored);
+  if (kind.type === 'DaemonSet') checkTemplateGeneration(decoded.value as Partial<KubeObject>);
+  return decoded;
+}
+
+/** Upstream converts this annotation to an integer while it decodes a DaemonSet. */
+function checkTemplateGeneration({ metadata }: Partial<KubeObject>): void {
+  const text = metadata?.annotations?.[TEMPLATE_GENERATION] ?? '0';
+  if (!/^[+-]?\d+$/.test(text)) throw new DecodeError(`strconv.ParseInt: parsing ${quote(text)}: invalid syntax`);
 }
 
 /** A body without a type gets the type of the URL. Another type is an error. */

@@ -34,3 +34,6 @@ export function podSpecOf(
   const found = podTemplateOf(kind, object);
   return found && { path: `${found.path}.spec`, spec: found.template.spec };
 }
+
+/** Counts the versions of a DaemonSet's pod template. The server stores it in a field that apps/v1 does not have. */
+export const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';

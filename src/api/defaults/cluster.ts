@@ -16,9 +16,10 @@ export function defaultNamespace(namespace: Mutable<Namespace>): void {
 }
 
 export function defaultNode(node: Mutable<Node>): void {
-  const spec = node.spec as Mutable<Node['spec']> | undefined;
-  if ((spec?.podCIDR ?? '') !== '' && (spec?.podCIDRs ?? []).length === 0)
-    node.spec.podCIDRs = [node.spec.podCIDR ?? ''];
+  const { podCIDR, podCIDRs = [] } = node.spec;
+  // If the two fields disagree, the older one wins.
+  if (podCIDR && podCIDR !== podCIDRs[0]) node.spec.podCIDRs = [podCIDR];
+  else if (podCIDRs[0]) node.spec.podCIDR = podCIDRs[0];
   if (node.status?.capacity !== undefined) node.status.allocatable ??= { ...node.status.capacity };
 }
 

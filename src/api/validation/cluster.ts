@@ -11,6 +11,7 @@ import { complaints, duplicate, forbiddenField, IMMUTABLE, invalid, notNegative,
 import { isCidr } from './ip.ts';
 import { standardFinalizer, validateObjectMeta, validateObjectMetaUpdate } from './metadata.ts';
 import { validatePreemptionPolicy, validateTaintEffect } from './scheduling.ts';
+import { validateAmount } from './resources.ts';
 
 export function validateNamespace(namespace: Namespace): FieldErrors {
   return [...validateObjectMeta(NAMESPACE, namespace), ...validateSpecFinalizers(namespace)];
@@ -51,6 +52,12 @@ export function validateNode(node: Node): FieldErrors {
       );
     }
   });
+  const { podCIDRs = [] } = node.spec;
+  if (new Set(podCIDRs.map((cidr) => cidr.includes(':'))).size < podCIDRs.length)
+    errors.push(invalid('spec.podCIDRs', podCIDRs, 'may specify no more than one CIDR for each IP family'));
+  for (const list of ['capacity', 'allocatable'] as const)
+    for (const [name, amount] of Object.entries(node.status?.[list] ?? {}))
+      errors.push(...validateAmount(name, amount, `status.${list}.${name}`));
   return errors;
 }
 
@@ -90,6 +97,8 @@ export function validateNodeUpdate(next: Node, old: Node): FieldErrors {
   if (before.length > 0 && !deepEqual(before, next.spec.podCIDRs ?? [])) {
     errors.push(forbiddenField('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'));
   }
+  if (next.spec.externalID !== old.spec.externalID)
+    errors.push(forbiddenField('spec.externalID', 'may not be updated'));
   const provider = old.spec.providerID ?? '';
   if (provider !== '' && provider !== next.spec.providerID) {
     errors.push(forbiddenField('spec.providerID', 'node updates may not change providerID except from "" to valid'));

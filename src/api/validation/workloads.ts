@@ -105,8 +105,9 @@ function validateStrategy(strategy: DeploymentStrategy | undefined, path: string
   }
 }
 
+/** Go reads a string that is neither a percentage nor an integer as 0. */
 export function isZero(value: IntOrString): boolean {
-  return (typeof value === 'number' ? value : percentOf(value)) === 0;
+  return !/^[+-]?0*[1-9]\d*$/.test(String(percentOf(value) ?? value));
 }
 
 export function validatePositiveIntOrPercent(value: IntOrString, path: string): FieldErrors {

@@ -16,7 +16,8 @@ const MOST_VERSION_PRIORITY = 1_000;
 
 export const apiServiceDefinition = define<APIService>({
   kind: API_SERVICE,
-  setDefaults({ spec }) {
+  setDefaults(service) {
+    const spec = (service.spec ??= { groupPriorityMinimum: 0, versionPriority: 0 });
     if (spec.service !== undefined) spec.service.port ??= HTTPS;
   },
   defaultsOnlySpec: true,

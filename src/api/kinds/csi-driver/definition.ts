@@ -73,6 +73,8 @@ function validateSpec({ spec }: CSIDriver): FieldErrors {
       errors.push(duplicate(`${at}.audience`, audience));
     if (seconds !== undefined && seconds < 600)
       errors.push(invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration less than 10 minutes'));
+    if (seconds !== undefined && seconds > 4_294_967_296)
+      errors.push(invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration larger than 2^32 seconds'));
   });
   for (const mode of volumeLifecycleModes) {
     if (!MODES.includes(mode)) errors.push(notSupported('spec.volumeLifecycleModes', mode, MODES));

@@ -8,9 +8,7 @@ import { validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { validateCollisionCount, validateCounts } from '../../validation/workloads.ts';
 import { DAEMON_SET } from './kind.ts';
 import { validateDaemonSet, validateDaemonSetUpdate } from './validation.ts';
-
-/** Counts the versions of the pod template. The server stores it in a field that apps/v1 does not have. */
-const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
+import { TEMPLATE_GENERATION } from '../../pod-templates.ts';
 
 const generationOf = ({ metadata }: Pick<DaemonSet, 'metadata'>): number =>
   Number(metadata.annotations?.[TEMPLATE_GENERATION] ?? 0);

@@ -1,5 +1,4 @@
 import { compareStrings } from '../../../lib/order.ts';
-import { applyDefaults } from '../../defaults/table.ts';
 import { define } from '../../definition.ts';
 import { AGE, NAME, NONE, ageOf } from '../../table.ts';
 import type { FlowSchema } from '../../types.gen.ts';
@@ -8,7 +7,9 @@ import { FLOW_SCHEMA } from './kind.ts';
 
 export const flowSchemaDefinition = define<FlowSchema>({
   kind: FLOW_SCHEMA,
-  setDefaults: (schema) => applyDefaults(schema, [['spec.matchingPrecedence', 1000]]),
+  setDefaults: ({ spec }) => {
+    spec.matchingPrecedence ||= 1000;
+  },
   prepareForCreate: (schema) => {
     schema.status = {};
   },

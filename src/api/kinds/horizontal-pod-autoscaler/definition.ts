@@ -23,7 +23,7 @@ export const horizontalPodAutoscalerDefinition = define<HorizontalPodAutoscaler>
       Object.assign(autoscaler.status, { currentMetrics: autoscaler.status.currentMetrics ?? null });
   },
   validate: validateAutoscaler,
-  validateUpdate: (next, old) => [...validateObjectMetaUpdate(next, old), ...validateAutoscalerSpec(next)],
+  validateUpdate: (next, old) => [...validateObjectMetaUpdate(next, old), ...validateAutoscalerSpec(next, old)],
   validateStatusUpdate: (next, old) => [...validateObjectMetaUpdate(next, old), ...validateCounts(next.status, COUNTS)],
   table: autoscalerTable,
 });
@@ -39,7 +39,7 @@ export const horizontalPodAutoscalerV1Definition = define<HorizontalPodAutoscale
   validate: (autoscaler) => validateAutoscaler(toV2(autoscaler)),
   validateUpdate: (next, old) => [
     ...validateObjectMetaUpdate(next, old as KubeObject),
-    ...validateAutoscalerSpec(toV2(next)),
+    ...validateAutoscalerSpec(toV2(next), toV2(old)),
   ],
   table: {
     columns: autoscalerTable.columns,

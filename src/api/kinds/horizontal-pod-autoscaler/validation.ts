@@ -35,21 +35,10 @@ const SOURCES = {
 } as const;
 
 export function validateAutoscaler(object: HorizontalPodAutoscaler): FieldErrors {
-  return [
-    ...validateObjectMeta(HORIZONTAL_POD_AUTOSCALER, object),
-    ...validateAutoscalerSpec(object),
-    ...validateGroup(object),
-  ];
+  return [...validateObjectMeta(HORIZONTAL_POD_AUTOSCALER, object), ...validateAutoscalerSpec(object)];
 }
 
-/** Updates may keep an older target without a group. */
-function validateGroup({ spec: { scaleTargetRef } }: HorizontalPodAutoscaler): FieldErrors {
-  const { apiVersion = '', kind } = scaleTargetRef;
-  if (apiVersion.includes('/') || kind === 'ReplicationController') return [];
-  return [invalid('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group')];
-}
-
-export function validateAutoscalerSpec({ spec }: HorizontalPodAutoscaler): FieldErrors {
+export function validateAutoscalerSpec({ spec }: HorizontalPodAutoscaler, old?: HorizontalPodAutoscaler): FieldErrors {
   const { minReplicas, maxReplicas, scaleTargetRef, metrics = [], behavior } = spec;
   const errors: FieldErrors = [];
   if (minReplicas !== undefined && minReplicas < 1)
@@ -58,6 +47,7 @@ export function validateAutoscalerSpec({ spec }: HorizontalPodAutoscaler): Field
   if (minReplicas !== undefined && maxReplicas < minReplicas)
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'));
   errors.push(...validateReference(scaleTargetRef, 'spec.scaleTargetRef'));
+  errors.push(...validateTargetVersion(scaleTargetRef, old?.spec.scaleTargetRef));
   for (const [index, metric] of metrics.entries()) errors.push(...validateMetric(metric, `spec.metrics[${index}]`));
   if (minReplicas === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External')) {
     const problem = 'must specify at least one Object or External metric to support scaling to zero replicas';
@@ -73,6 +63,28 @@ function validateReference(reference: CrossVersionObjectReference, field: string
     const value = reference[name] ?? '';
     return value === '' ? [required(`${field}.${name}`)] : complaints(`${field}.${name}`, value, pathSegment(value));
   });
+}
+
+/** An update may keep an invalid apiVersion, unless it changes the kind. */
+function validateTargetVersion(
+  target: CrossVersionObjectReference,
+  old: CrossVersionObjectReference | undefined,
+): FieldErrors {
+  if (target.apiVersion === old?.apiVersion && target.kind === old?.kind) return [];
+  return validateApiVersion(target, 'spec.scaleTargetRef', target.kind !== 'ReplicationController');
+}
+
+function validateApiVersion(
+  { apiVersion = '' }: CrossVersionObjectReference,
+  field: string,
+  needsGroup: boolean,
+): FieldErrors {
+  const at = `${field}.apiVersion`;
+  if (apiVersion.split('/').length > 2)
+    return [invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`)];
+  return needsGroup && apiVersion.indexOf('/') < 1
+    ? [invalid(at, apiVersion, 'apiVersion must specify API group')]
+    : [];
 }
 
 function validateMetric(metric: MetricSpec, field: string): FieldErrors {
@@ -102,8 +114,10 @@ function validateSource(
 ): FieldErrors {
   const { target } = metric[source] ?? {};
   const errors: FieldErrors = [];
-  if (metric.object !== undefined && source === 'object')
+  if (metric.object !== undefined && source === 'object') {
     errors.push(...validateReference(metric.object.describedObject, `${field}.describedObject`));
+    errors.push(...validateApiVersion(metric.object.describedObject, `${field}.describedObject`, false));
+  }
   if (source === 'resource' || source === 'containerResource') {
     const name = metric[source]?.name ?? '';
     if (name === '') errors.push(required(`${field}.name`, 'must specify a resource name'));

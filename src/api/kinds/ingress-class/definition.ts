@@ -1,13 +1,14 @@
 // Models pkg/registry/networking/ingressclass and ValidateIngressClass.
 import { define } from '../../definition.ts';
-import { dns1123Label, dns1123Subdomain, pathSegment } from '../../names.ts';
+import { dns1123Label } from '../../names.ts';
 import { AGE, ageOf, NAME, NONE } from '../../table.ts';
 import type { IngressClass, IngressClassParametersReference } from '../../types.gen.ts';
 import type { FieldErrors } from '../../validation/field.ts';
-import { complaints, forbiddenField, IMMUTABLE, invalid, notInSet, required } from '../../validation/field.ts';
+import { complaints, forbiddenField, IMMUTABLE, invalid, notInSet, required, tooLong } from '../../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { INGRESS_CLASS } from './kind.ts';
 import { hasFeature } from '../../features.ts';
+import { validateDomainPath, validateTypedReference } from '../../validation/paths.ts';
 
 const MAX_CONTROLLER = 250;
 
@@ -42,31 +43,14 @@ export const ingressClassDefinition = define<IngressClass>({
 function validateSpec({ spec }: IngressClass): FieldErrors {
   const { controller = '', parameters } = spec;
   const errors: FieldErrors = [];
-  if (controller.length > MAX_CONTROLLER)
-    errors.push(invalid('spec.controller', controller, `must be no more than ${MAX_CONTROLLER} characters`));
-  errors.push(...validatePrefixedPath(controller, 'spec.controller'));
+  if (controller.length > MAX_CONTROLLER) errors.push(tooLong('spec.controller', MAX_CONTROLLER));
+  errors.push(...validateDomainPath(controller, 'spec.controller'));
   return parameters === undefined ? errors : [...errors, ...validateParameters(parameters, 'spec.parameters')];
 }
 
-/** `example.com/ingress-controller`. */
-function validatePrefixedPath(text: string, path: string): FieldErrors {
-  const [domain = '', ...rest] = text.split('/');
-  if (text === '') return [required(path)];
-  if (rest.length === 0 || rest.join('/') === '')
-    return [invalid(path, text, 'must be a domain-prefixed path (such as "acme.io/foo")')];
-  return complaints(path, domain, dns1123Subdomain(domain));
-}
-
-function validateParameters(
-  { kind, name, apiGroup, scope = '', namespace }: IngressClassParametersReference,
-  path: string,
-): FieldErrors {
-  const errors: FieldErrors = [];
-  if (apiGroup !== undefined) errors.push(...complaints(`${path}.apiGroup`, apiGroup, dns1123Subdomain(apiGroup)));
-  if (kind === '') errors.push(required(`${path}.kind`));
-  else errors.push(...complaints(`${path}.kind`, kind, pathSegment(kind)));
-  if (name === '') errors.push(required(`${path}.name`));
-  else errors.push(...complaints(`${path}.name`, name, pathSegment(name)));
+function validateParameters(parameters: IngressClassParametersReference, path: string): FieldErrors {
+  const { scope = '', namespace } = parameters;
+  const errors = validateTypedReference(parameters, path);
   if (scope !== 'Cluster' && scope !== 'Namespace')
     errors.push(notInSet(`${path}.scope`, scope, ['Cluster', 'Namespace']));
   if (scope === 'Namespace') {

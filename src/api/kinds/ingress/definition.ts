@@ -8,6 +8,7 @@ import type { FieldErrors } from '../../validation/field.ts';
 import { complaints, invalid, notInSet, required } from '../../validation/field.ts';
 import { isIP } from '../../validation/ip.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
+import { validateTypedReference } from '../../validation/paths.ts';
 import { INGRESS } from './kind.ts';
 import { hasFeature } from '../../features.ts';
 import type { KubernetesRelease } from '../../releases.ts';
@@ -134,10 +135,7 @@ function validatePath(
 function validateBackend({ service, resource }: IngressBackend, path: string, checkName: NameCheck): FieldErrors {
   if (service !== undefined && resource !== undefined)
     return [invalid(path, '', 'cannot set both resource and service backends')];
-  if (resource !== undefined) {
-    const errors = resource.kind === '' ? [required(`${path}.resource.kind`)] : [];
-    return resource.name === '' ? [...errors, required(`${path}.resource.name`)] : errors;
-  }
+  if (resource !== undefined) return validateTypedReference(resource, `${path}.resource`);
   if (service === undefined) return [invalid(path, '', 'resource or service backend is required')];
   const { name = '', number = 0 } = service.port ?? {};
   const errors =

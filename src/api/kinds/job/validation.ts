@@ -21,7 +21,15 @@ export function validateJob(job: Job): FieldErrors {
 }
 
 function validateWith(job: Job, specErrors: FieldErrors): FieldErrors {
-  return [...validateObjectMeta(JOB, job), ...validateGenerated(job), ...specErrors, ...validateHostnames(job)];
+  // Upstream copies generated labels to a Job without labels only after it has validated the Job.
+  const { labels, ...unlabelled } = job.metadata;
+  const metadata = deepEqual(labels, generatedLabels(job)) ? unlabelled : job.metadata;
+  return [
+    ...validateObjectMeta(JOB, { ...job, metadata }),
+    ...validateGenerated(job),
+    ...specErrors,
+    ...validateHostnames(job),
+  ];
 }
 
 function validateSpec(spec: JobSpec): FieldErrors {

@@ -8,7 +8,7 @@ import type { LimitRange, LimitRangeItem } from '../../types.gen.ts';
 import type { FieldErrors } from '../../validation/field.ts';
 import { complaints, duplicate, forbiddenField, invalid, required } from '../../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
-import { validateLimitName, validateResourceName } from '../../validation/resources.ts';
+import { isOvercommittable, validateLimitName, validateResourceName } from '../../validation/resources.ts';
 import { LIMIT_RANGE } from './kind.ts';
 
 const STANDARD_TYPES = ['Pod', 'Container', 'PersistentVolumeClaim'];
@@ -53,8 +53,11 @@ function validateType(type: string, path: string): FieldErrors {
 function validateItem(item: LimitRangeItem, at: string): FieldErrors {
   const errors: FieldErrors = [];
   const rule = item.type === 'Pod' || item.type === 'Container' ? validateResourceName : validateLimitName;
+  // A Pod's defaults are forbidden, so they aren't checked any further.
+  const { default: _, defaultRequest: __, ...bounds } = item;
+  const checked: LimitRangeItem = item.type === 'Pod' ? bounds : item;
   for (const list of ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const)
-    for (const name of sortedKeys(item[list] ?? {})) errors.push(...rule(name, `${at}.${list}[${name}]`));
+    for (const name of sortedKeys(checked[list] ?? {})) errors.push(...rule(name, `${at}.${list}[${name}]`));
   if (item.type === 'Pod') {
     for (const name of ['default', 'defaultRequest'] as const)
       if (sortedKeys(item[name] ?? {}).length > 0)
@@ -69,7 +72,7 @@ function validateItem(item: LimitRangeItem, at: string): FieldErrors {
       required(`${at}.limits`, 'either minimum or maximum storage value is required, but neither was provided'),
     );
   const resources = { ...item.max, ...item.min, ...item.default, ...item.defaultRequest, ...item.maxLimitRequestRatio };
-  return [...errors, ...sortedKeys(resources).flatMap((resource) => validateOrder(item, resource, at))];
+  return [...errors, ...sortedKeys(resources).flatMap((resource) => validateOrder(checked, resource, at))];
 }
 
 /** min ≤ default request ≤ default ≤ max. */
@@ -98,10 +101,14 @@ function validateOrder(item: LimitRangeItem, resource: string, at: string): Fiel
   if (ratio !== undefined && compareQuantities(ratio, '1') < 0)
     errors.push(invalid(`${at}.maxLimitRequestRatio[${resource}]`, ratio, `ratio ${ratio} is less than 1`));
   const [low, high] = [parseQuantity(min ?? '0').nanos, parseQuantity(max ?? '0').nanos];
-  const isBounded = ratio !== undefined && low !== 0n && high !== 0n;
+  const isBounded = ratio !== undefined && min !== undefined && max !== undefined;
   if (isBounded && Number(parseQuantity(ratio).nanos) / 1e9 > Number(high) / Number(low)) {
     const text = `ratio ${ratio} is greater than max/min = ${(Number(high) / Number(low)).toFixed(6)}`;
     errors.push(invalid(`${at}.maxLimitRequestRatio[${resource}]`, ratio, text));
+  }
+  if (!isOvercommittable(resource) && request && limit && compareQuantities(request, limit) !== 0) {
+    const text = `default value ${limit} must equal to defaultRequest value ${request} in ${resource}`;
+    errors.push(invalid(`${at}.defaultRequest[${resource}]`, request, text));
   }
   return errors;
 }

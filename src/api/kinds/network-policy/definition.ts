@@ -6,7 +6,7 @@ import { AGE, ageOf, NAME, NONE } from '../../table.ts';
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../types.gen.ts';
 import type { FieldErrors } from '../../validation/field.ts';
 import { complaints, forbiddenField, invalid, notSupported, required } from '../../validation/field.ts';
-import { isCidr, rangeWarnings } from '../../validation/ip.ts';
+import { addressValue, isCidr, isIPv4, rangeWarnings } from '../../validation/ip.ts';
 import { validateLabelSelector } from '../../validation/label-selector.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { NETWORK_POLICY } from './kind.ts';
@@ -55,7 +55,8 @@ function validateSpec({ spec }: NetworkPolicy): FieldErrors {
   (spec.ingress ?? []).forEach(({ ports = [], from = [] }, i) => check(`spec.ingress[${i}]`, ports, from, 'from'));
   (spec.egress ?? []).forEach(({ ports = [], to = [] }, i) => check(`spec.egress[${i}]`, ports, to, 'to'));
   const types = spec.policyTypes ?? [];
-  if (types.length > 2) errors.push(invalid('spec.policyTypes', types, 'may not specify more than two policyTypes'));
+  if (types.length > 2)
+    return [...errors, invalid('spec.policyTypes', types, 'may not specify more than two policyTypes')];
   types.forEach((type, i) => {
     if (type !== 'Ingress' && type !== 'Egress')
       errors.push(notSupported(`spec.policyTypes[${i}]`, type, ['Ingress', 'Egress']));
@@ -109,13 +110,10 @@ function validateIpBlock({ cidr, except = [] }: IPBlock, path: string): FieldErr
   });
 }
 
-/** For IPv4. A range of IPv6 counts as a subset if its prefix is longer. */
 function isStrictSubset(inner: string, outer: string): boolean {
   const [innerIp = '', innerBits = '0'] = inner.split('/');
   const [outerIp = '', outerBits = '0'] = outer.split('/');
-  if (Number(innerBits) <= Number(outerBits)) return false;
-  if (!outerIp.includes('.')) return innerIp.includes(':');
-  const start = (ip: string): number => ip.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
-  const bits = (ip: string): string => start(ip).toString(2).padStart(32, '0').slice(0, Number(outerBits));
-  return bits(innerIp) === bits(outerIp);
+  if (Number(innerBits) <= Number(outerBits) || isIPv4(innerIp) !== isIPv4(outerIp)) return false;
+  const hostBits = BigInt((isIPv4(outerIp) ? 32 : 128) - Number(outerBits));
+  return addressValue(innerIp) >> hostBits === addressValue(outerIp) >> hostBits;
 }

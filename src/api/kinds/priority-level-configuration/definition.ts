@@ -7,16 +7,19 @@ import { PRIORITY_LEVEL_CONFIGURATION } from './kind.ts';
 
 export const priorityLevelConfigurationDefinition = define<PriorityLevelConfiguration>({
   kind: PRIORITY_LEVEL_CONFIGURATION,
-  setDefaults: (level) =>
+  setDefaults: (level) => {
     applyDefaults(level, [
       ['spec.exempt.nominalConcurrencyShares', 0],
       ['spec.exempt.lendablePercent', 0],
       ['spec.limited.nominalConcurrencyShares', 30],
       ['spec.limited.lendablePercent', 0],
-      ['spec.limited.limitResponse.queuing.queues', 64],
-      ['spec.limited.limitResponse.queuing.handSize', 8],
-      ['spec.limited.limitResponse.queuing.queueLengthLimit', 50],
-    ]),
+    ]);
+    const queuing = level.spec.limited?.limitResponse?.queuing;
+    if (queuing === undefined) return;
+    queuing.queues ||= 64;
+    queuing.handSize ||= 8;
+    queuing.queueLengthLimit ||= 50;
+  },
   prepareForCreate: (level) => {
     level.status = {};
   },

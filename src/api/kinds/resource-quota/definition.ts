@@ -2,37 +2,17 @@
 import { deepEqual } from '../../../lib/json.ts';
 import { sortedKeys } from '../../../lib/order.ts';
 import { define } from '../../definition.ts';
-import { qualifiedName } from '../../names.ts';
-import { parseQuantity } from '../../quantity.ts';
 import { dropStatus, keepStatus } from '../../strategy/strategy.ts';
 import { AGE, ageOf, NAME } from '../../table.ts';
 import type { ResourceQuota, ResourceQuotaSpec, ScopedResourceSelectorRequirement } from '../../types.gen.ts';
 import type { FieldErrors } from '../../validation/field.ts';
 import { goDump } from '../../validation/go-dump.ts';
-import { complaints, IMMUTABLE, invalid, NOT_NEGATIVE, required } from '../../validation/field.ts';
+import { IMMUTABLE, invalid, required } from '../../validation/field.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/metadata.ts';
 import { RESOURCE_QUOTA } from './kind.ts';
+import { isStandardQuotaResource, validateAmount, validateLimitName } from '../../validation/resources.ts';
 
 const POD_COMPUTE = ['cpu', 'memory', 'limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory'];
-const OBJECTS = [
-  'pods',
-  'resourcequotas',
-  'services',
-  'replicationcontrollers',
-  'secrets',
-  'persistentvolumeclaims',
-  'configmaps',
-  'services.nodeports',
-  'services.loadbalancers',
-];
-const STANDARD: ReadonlySet<string> = new Set([
-  ...POD_COMPUTE,
-  ...OBJECTS,
-  'ephemeral-storage',
-  'requests.storage',
-  'requests.ephemeral-storage',
-  'limits.ephemeral-storage',
-]);
 
 /** The resources that each scope can limit. */
 const SCOPES: Readonly<Record<string, readonly string[]>> = {
@@ -93,25 +73,11 @@ function validateSpec(spec: ResourceQuotaSpec): FieldErrors {
 function validateAmounts(amounts: Readonly<Record<string, string>> | undefined, path: string): FieldErrors {
   return sortedKeys(amounts ?? {}).flatMap((name) => {
     const at = `${path}[${name}]`;
-    const errors = complaints(at, name, qualifiedName(name));
-    if (!name.includes('/') && !isStandard(name)) {
-      if (errors.length === 0) errors.push(invalid(at, name, 'must be a standard resource type or fully qualified'));
+    const errors = validateLimitName(name, at);
+    if (!name.includes('/') && !isStandardQuotaResource(name))
       errors.push(invalid(at, name, 'must be a standard resource for quota'));
-    }
-    const amount = amounts?.[name] ?? '0';
-    const { nanos } = parseQuantity(amount);
-    if (nanos < 0n) errors.push(invalid(at, amount, NOT_NEGATIVE));
-    if (isWhole(name) && nanos % 1_000_000_000n !== 0n) errors.push(invalid(at, amount, 'must be an integer'));
-    return errors;
+    return [...errors, ...validateAmount(name, amounts?.[name] ?? '0', at)];
   });
-}
-
-function isStandard(name: string): boolean {
-  return STANDARD.has(name) || /^(requests\.)?hugepages-/.test(name);
-}
-
-function isWhole(name: string): boolean {
-  return OBJECTS.includes(name) || (name.includes('/') && !/(^|\.)kubernetes\.io\//.test(name));
 }
 
 function validateScopes({ hard, scopes = [] }: ResourceQuotaSpec): FieldErrors {
@@ -128,7 +94,7 @@ function unsuited(scope: string, hard: ResourceQuotaSpec['hard']): readonly stri
   const suited = SCOPES[scope];
   return suited === undefined
     ? []
-    : sortedKeys(hard ?? {}).filter((name) => isStandard(name) && !suited.includes(name));
+    : sortedKeys(hard ?? {}).filter((name) => isStandardQuotaResource(name) && !suited.includes(name));
 }
 
 function conflicts(scopes: readonly string[], at: string, shown: unknown): FieldErrors {

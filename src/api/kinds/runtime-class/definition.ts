@@ -17,6 +17,7 @@ export const runtimeClassDefinition = define<RuntimeClass>({
   setDefaults: () => undefined,
   validate: (runtimeClass) => [...validateObjectMeta(RUNTIME_CLASS, runtimeClass), ...validateFields(runtimeClass)],
   validateUpdate: (next, old) => [
+    ...validateFields(next),
     ...validateObjectMetaUpdate(next, old),
     ...(next.handler === old.handler ? [] : [invalid('handler', next.handler, IMMUTABLE)]),
   ],

@@ -130,10 +130,10 @@ function validateRetention({ persistentVolumeClaimRetentionPolicy: policy = {} }
 /** The pods get a volume for each claim, and the controller chooses their hostname. */
 function completeTemplate({ template, volumeClaimTemplates = [] }: StatefulSetSpec): PodTemplateSpec {
   const { hostname: _hostname, subdomain: _subdomain, ...spec } = template.spec;
-  const claims = volumeClaimTemplates.map(({ metadata }): Volume => {
-    const { name = '' } = (metadata as Partial<typeof metadata> | undefined) ?? {};
-    return { name, persistentVolumeClaim: { claimName: name } };
-  });
-  const others = (spec.volumes ?? []).filter(({ name }) => !claims.some((claim) => claim.name === name));
+  const names = new Set(
+    volumeClaimTemplates.map(({ metadata }) => (metadata as Partial<typeof metadata> | undefined)?.name ?? ''),
+  );
+  const claims = [...names].map((name): Volume => ({ name, persistentVolumeClaim: { claimName: name } }));
+  const others = (spec.volumes ?? []).filter(({ name }) => !names.has(name));
   return { ...template, spec: { ...spec, volumes: [...claims, ...others] } };
 }

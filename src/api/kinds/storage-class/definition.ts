@@ -31,7 +31,7 @@ export const storageClassDefinition = define<StorageClass>({
   },
   validate: (storageClass) => [...validateObjectMeta(STORAGE_CLASS, storageClass), ...validateFields(storageClass)],
   validateUpdate(next, old, release) {
-    const errors = validateObjectMetaUpdate(next, old);
+    const errors = [...validateFields(next), ...validateObjectMetaUpdate(next, old)];
     for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
       if (deepEqual(next[field], old[field])) continue;
       if (hasFeature(release, 'StorageClassImmutableErrors')) errors.push(invalid(field, next[field], IMMUTABLE));
@@ -77,8 +77,11 @@ function validateTopologies(terms: readonly TopologySelectorTerm[]): FieldErrors
     const { matchLabelExpressions: rules = [] } = term;
     const errors = rules.flatMap(({ key, values = [] }, j) => [
       ...(values.length === 0 ? [required(`${path}[${j}].values`)] : []),
-      ...(rules.findIndex((rule) => rule.key === key) < j ? [duplicate(`${path}[${j}].key`, key)] : []),
+      ...values.flatMap((value, k) =>
+        values.indexOf(value) < k ? [duplicate(`${path}[${j}].values[${k}]`, value)] : [],
+      ),
       ...complaints(`${path}[${j}].key`, key, qualifiedName(key)),
+      ...(rules.findIndex((rule) => rule.key === key) < j ? [duplicate(`${path}[${j}].key`, key)] : []),
     ]);
     // Terms without rules count as repeated, too.
     const isRepeated = rules.length === 0 || terms.findIndex((other) => deepEqual(other, term)) < i;

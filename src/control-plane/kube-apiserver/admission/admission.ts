@@ -4,6 +4,7 @@ import type { RequestContext } from '../context.ts';
 import type { AdmissionAttributes, Server } from '../server.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
+import { withoutRepeatedOwners } from './repeated-owners.ts';
 
 /** After a policy or webhook mutates the object, all plugins get one more turn. Models admission/reinvocation.go. */
 interface Reinvocation {
@@ -47,7 +48,7 @@ export async function admit(
     }
   }
   stages?.pass();
-  return current;
+  return withoutRepeatedOwners(current, attributes);
 }
 
 /** The validating phase. */

@@ -10,7 +10,7 @@ import type {
 import { CLUSTER_ROLE, ROLE } from '../../../api/kinds/index.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { goList, missingRules, rulesText } from '../../../api/policy-rules.ts';
-import { forbidden, notFound, quote, type ApiError } from '../../../api/status.ts';
+import { forbidden, notFound, plainError, quote, type ApiError } from '../../../api/status.ts';
 import { deepEqual } from '../../../lib/json.ts';
 import type { User } from '../auth.ts';
 import { MASTERS } from '../auth.ts';
@@ -108,6 +108,8 @@ function rulesOfRole(
   roleRef: RoleRef,
   namespace: string,
 ): readonly PolicyRule[] {
+  if (roleRef.kind !== 'Role' && roleRef.kind !== 'ClusterRole')
+    throw plainError(`unsupported role reference kind: ${quote(roleRef.kind)}`);
   const role = roleRef.kind === 'Role' ? ROLE : CLUSTER_ROLE;
   const found = server.storage(role).cache.get(keyOf(role, namespace, roleRef.name));
   if (found === undefined) throw missingRole(resource, roleRef);

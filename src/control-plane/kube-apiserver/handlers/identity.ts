@@ -5,6 +5,7 @@ import { generateName, MAX_NAME_PREFIX } from '../../../api/names.ts';
 import { keyOf } from '../../../api/scheme.ts';
 import { choose } from '../../../sim/choices.ts';
 import { newUid, uidFrom } from '../uid.ts';
+import { LIMIT_RANGE } from '../../../api/kinds/index.ts';
 
 /** Chooses the name and the uid of one new object. They depend on the objects that came before it with this name or prefix. */
 export class Identity {
@@ -34,6 +35,9 @@ export class Identity {
     this.#dryRun = dryRun;
     if (name === '' && prefix !== '') this.#prefix = prefix.slice(0, MAX_NAME_PREFIX);
     else this.#name = name;
+    // Upstream names a nameless LimitRange with a UUID.
+    if (this.#name === '' && resource.kind === LIMIT_RANGE)
+      this.#name = uidFrom(server.env.choices.random(`name ${this.#key('')} ${server.env.now()}`));
   }
 
   /** The subject for choices of admission plugins. A run with streams needs none, and must draw its name later. */
