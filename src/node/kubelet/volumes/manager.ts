@@ -3,7 +3,7 @@ import type { Pod, Volume } from '../../../api/types.gen.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../sim/env.ts';
 import { DIRECTORY_MARK } from '../../../unix/attributes.ts';
 import type { Kubelet } from '../context.ts';
-import { messageOf, podRef } from '../format.ts';
+import { allContainers, messageOf, podRef } from '../format.ts';
 import { ClaimError } from './claims.ts';
 import { pluginOf } from './index.ts';
 import { isUnattached, mountClaim, NotAttached } from './persistent.ts';
@@ -22,7 +22,7 @@ export async function mountVolumes(
 ): Promise<string | undefined> {
   const { env } = kubelet;
   const began = env.uptime();
-  const pending = (pod.spec.volumes ?? []).map((volume) => ({ volume, retryAt: 0, pause: FIRST_RETRY }));
+  const pending = usedVolumes(pod).map((volume) => ({ volume, retryAt: 0, pause: FIRST_RETRY }));
   for (;;) {
     for (const [index, item] of [...pending.entries()].reverse()) {
       if (item.retryAt > env.uptime()) continue;
@@ -56,6 +56,15 @@ export async function mountVolumes(
     }
     await env.sleep(300 * MILLISECOND);
   }
+}
+
+/** The kubelet skips a volume that no container mounts, so its source doesn't have to exist. */
+function usedVolumes(pod: Pod): readonly Volume[] {
+  const uses = allContainers(pod).flatMap(({ volumeMounts = [], volumeDevices = [] }) => [
+    ...volumeMounts,
+    ...volumeDevices,
+  ]);
+  return (pod.spec.volumes ?? []).filter((volume) => uses.some(({ name }) => name === volume.name));
 }
 
 /** Upstream kept this text when it locked the gate. */
