@@ -240,7 +240,7 @@ function controlPlaneHost(machine: Machine, topology: Topology): HostSpec {
   const components = componentsOf(machine, topology);
   if (topology.controlPlaneNodes) {
     const flags = [
-      `--node-labels=${CONTROL_PLANE_LABELS.map((label) => `${label}=`).join(',')}`,
+      `--kubeadm-labels=${CONTROL_PLANE_LABELS.map((label) => `${label}=`).join(',')}`,
       `--register-with-taints=${CONTROL_PLANE_ROLE}=:NoSchedule`,
       ...placeFlags(machine, topology),
     ];

@@ -10,6 +10,7 @@ import { formatDuration, parseDuration } from '../../lib/duration.ts';
 import type { Disk, Env, Micros } from '../../sim/env.ts';
 import { defaultNodeName } from '../../unix/host-name.ts';
 import { ConfigurationError, withConfigurationFile } from './configuration-file.ts';
+import { nodeLabelsOf, nodeTaintsOf } from './registration.ts';
 
 /** Flags in `args.argv` with upstream's names. */
 export interface KubeletConfig {
@@ -104,11 +105,8 @@ export function parseConfig(env: ConfigSource): KubeletConfig {
     tokenWebhook: flags.bool('authentication-token-webhook', true),
     authorization: flags.get('authorization-mode') === 'Webhook' ? 'Webhook' : 'AlwaysAllow',
     manifestPath: flags.get('pod-manifest-path') ?? '/etc/kubernetes/manifests',
-    nodeLabels: Object.fromEntries(flags.list('node-labels').map((pair) => splitOnce(pair, '='))),
-    taints: [
-      ...flags.list('register-with-taints').map(parseTaint),
-      ...(cloudProvider === 'external' ? [UNINITIALIZED] : []),
-    ],
+    nodeLabels: nodeLabelsOf(flags),
+    taints: [...nodeTaintsOf(flags), ...(cloudProvider === 'external' ? [UNINITIALIZED] : [])],
     cloudProvider,
     capacity: {
       cpu,
@@ -187,13 +185,6 @@ function reserved(flags: Flags, resource: string, amountOf: (quantity: string) =
   return [...flags.list('kube-reserved'), ...flags.list('system-reserved')]
     .map((pair) => splitOnce(pair, '='))
     .reduce((sum, [name, quantity]) => (name === resource ? sum + amountOf(quantity) : sum), 0);
-}
-
-/** `key=value:Effect` or `key:Effect`. */
-function parseTaint(text: string): Taint {
-  const [head, effect] = splitOnce(text, ':');
-  const [key, value] = splitOnce(head, '=');
-  return { key, ...(value === '' ? {} : { value }), effect };
 }
 
 function splitOnce(text: string, separator: string): [string, string] {

@@ -1,5 +1,5 @@
 import type { Command, Context } from '../command.ts';
-import { labelValue, qualifiedName } from '../../../api/names.ts';
+import { parseTaints, TaintError, type TaintSpec } from '../../../api/taint-specs.ts';
 import { ALL_FLAG, fieldManagerFlag, SELECTOR_FLAG } from '../common-flags.ts';
 import { DRY_RUN_FLAG, fieldValidationOf, VALIDATE_FLAG } from '../dry-run.ts';
 import { aggregateText, CliError, PlainError, usageError } from '../errors.ts';
@@ -10,13 +10,6 @@ import { OUTPUT_FLAGS } from '../output.ts';
 import { discoveryOf } from '../selection.ts';
 import { goQuote } from '../../text/go-quote.ts';
 import type { Obj } from '../server.ts';
-
-interface TaintSpec {
-  readonly key: string;
-  readonly value: string;
-  /** '' in a removal means every effect. */
-  readonly effect: string;
-}
 
 export const taint: Command = {
   name: 'taint',
@@ -107,44 +100,11 @@ function changeTaints(
   return { object: withValue(object, ['spec', 'taints'], after.length === 0 ? undefined : after), operation };
 }
 
-/** Returns the taints to add and to remove. */
 function parseSpecs(context: Context, specs: readonly string[]): [TaintSpec[], TaintSpec[]] {
-  const add: TaintSpec[] = [];
-  const remove: TaintSpec[] = [];
-  for (const spec of specs) {
-    try {
-      if (spec.endsWith('-')) {
-        remove.push(parseSpec(spec.slice(0, -1)));
-        continue;
-      }
-      const made = parseSpec(spec);
-      if (made.effect === '') throw new CliError(`invalid taint spec: ${spec}`);
-      if (add.some(({ key, effect }) => key === made.key && effect === made.effect))
-        throw new CliError(
-          `duplicated taints with the same key and effect: {${made.key} ${made.value} ${made.effect} <nil>}`,
-        );
-      add.push(made);
-    } catch (error) {
-      if (error instanceof CliError) throw usageError(context.path, error.message);
-      throw error;
-    }
+  try {
+    return parseTaints(specs);
+  } catch (error) {
+    if (error instanceof TaintError) throw usageError(context.path, error.message);
+    throw error;
   }
-  return [add, remove];
-}
-
-const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
-
-/** Models util/taints parseTaint. */
-function parseSpec(spec: string): TaintSpec {
-  const parts = spec.split(':');
-  const [pair = '', effect = ''] = parts;
-  if (parts.length > 2) throw new CliError(`invalid taint spec: ${spec}`);
-  if (parts.length === 2 && !EFFECTS.includes(effect))
-    throw new CliError(`invalid taint effect: ${effect}, unsupported taint effect`);
-  // Without an effect, the text is only a key.
-  const [key = '', value = '', ...more] = parts.length === 1 ? [pair] : pair.split('=');
-  if (more.length > 0) throw new CliError(`invalid taint spec: ${spec}`);
-  const problems = [...qualifiedName(key), ...labelValue(value)];
-  if (problems.length > 0) throw new CliError(`invalid taint spec: ${spec}, ${problems.join('; ')}`);
-  return { key, value, effect };
 }

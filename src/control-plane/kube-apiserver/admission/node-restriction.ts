@@ -11,6 +11,7 @@ import {
   SERVICE_ACCOUNT,
 } from '../../../api/kinds/index.ts';
 import { READY_MADE_MARK } from '../../../api/node-paths.ts';
+import { isReservedLabel } from '../../../api/kubelet-labels.ts';
 import { forbidden, quote } from '../../../api/status.ts';
 import type { KubeObject, Node, PersistentVolumeClaim, ResourceSlice } from '../../../api/types.gen.ts';
 import { deepEqual } from '../../../lib/json.ts';
@@ -112,29 +113,9 @@ function nodeRule({ server, attributes: { name, operation }, object, old, node }
 
 /** A ready-made cluster's control plane nodes register with this label, because no kubeadm adds it later. */
 const ROLE = 'node-role.kubernetes.io/control-plane';
-const KUBELET_LABELS: ReadonlySet<string> = new Set([
-  'beta.kubernetes.io/arch',
-  'beta.kubernetes.io/instance-type',
-  'beta.kubernetes.io/os',
-  'failure-domain.beta.kubernetes.io/region',
-  'failure-domain.beta.kubernetes.io/zone',
-  'kubernetes.io/arch',
-  'kubernetes.io/hostname',
-  'kubernetes.io/os',
-  'topology.kubernetes.io/region',
-  'topology.kubernetes.io/zone',
-]);
 
 function forbiddenLabels(next: Readonly<Record<string, string>>, before: Readonly<Record<string, string>>): string[] {
   if (next === before) return [];
   const changed = Object.keys({ ...before, ...next }).filter((label) => next[label] !== before[label]);
-  return sortedStrings(
-    changed.filter((label) => {
-      const domain = label.includes('/') ? (label.split('/')[0] ?? '') : '';
-      const isIn = (parent: string): boolean => domain === parent || domain.endsWith(`.${parent}`);
-      if (isIn('node-restriction.kubernetes.io')) return true;
-      const isAllowed = KUBELET_LABELS.has(label) || isIn('kubelet.kubernetes.io') || isIn('node.kubernetes.io');
-      return (isIn('kubernetes.io') || isIn('k8s.io')) && !isAllowed;
-    }),
-  );
+  return sortedStrings(changed.filter(isReservedLabel));
 }

@@ -1,0 +1,54 @@
+// The labels and taints with which a kubelet registers its Node. Models ValidateKubeletFlags of cmd/kubelet/app/options.
+import { isReservedLabel, KUBELET_LABEL_NAMESPACES, KUBELET_LABELS } from '../../api/kubelet-labels.ts';
+import { labelValue, qualifiedName } from '../../api/names.ts';
+import { parseTaints, TaintError } from '../../api/taint-specs.ts';
+import type { Taint } from '../../api/types.gen.ts';
+import type { Flags } from '../../lib/flags.ts';
+import { sortedStrings } from '../../lib/order.ts';
+import { ConfigurationError } from './configuration-file.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** `--kubeadm-labels` is Kubarium's own flag. A ready-made control plane node gets the labels of kubeadm's mark-control-plane phase from it. */
+export function nodeLabelsOf(flags: Flags): Labels {
+  const labels = labelsIn(flags, 'node-labels');
+  const problem = labelProblem(labels);
+  if (problem !== undefined) throw new ConfigurationError(`failed to validate kubelet flags: ${problem}`);
+  return { ...labelsIn(flags, 'kubeadm-labels'), ...labels };
+}
+
+function labelsIn(flags: Flags, flag: string): Labels {
+  const pairs = flags.list(flag).map((pair) => pair.split(/=(.*)/s));
+  return Object.fromEntries(pairs.map(([key = '', value = '']) => [key.trim(), value.trim()]));
+}
+
+function labelProblem(labels: Labels): string | undefined {
+  const reserved = sortedStrings(Object.keys(labels).filter(isReservedLabel));
+  if (reserved.length > 0)
+    return (
+      `unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${reserved.join(' ')}]\n` +
+      `--node-labels in the 'kubernetes.io' namespace must begin with an allowed prefix (${KUBELET_LABEL_NAMESPACES.join(', ')}) ` +
+      `or be in the specifically allowed set (${KUBELET_LABELS.join(', ')})`
+    );
+  const describe = (text: string, problems: readonly string[]): string[] =>
+    problems.length === 0 ? [] : [`'${text}' - ${problems.join(', ')}`];
+  const invalid = Object.entries(labels).flatMap(([key, value]) => [
+    ...describe(key, qualifiedName(key)),
+    ...describe(value, labelValue(value)),
+  ]);
+  return invalid.length === 0 ? undefined : `invalid node labels: ${invalid.join('; ')}`;
+}
+
+export function nodeTaintsOf(flags: Flags): readonly Taint[] {
+  // The last occurrence of the flag replaces the others.
+  const specs = (flags.get('register-with-taints') ?? '').split(',').filter((spec) => spec !== '');
+  try {
+    const [taints] = parseTaints(specs);
+    return taints.map(({ key, value, effect }) => ({ key, ...(value === '' ? {} : { value }), effect }));
+  } catch (error) {
+    if (!(error instanceof TaintError)) throw error;
+    throw new ConfigurationError(
+      `failed to parse kubelet flag: invalid argument "${specs.join()}" for "--register-with-taints" flag: ${error.message}`,
+    );
+  }
+}
