@@ -239,6 +239,8 @@ export interface Image {
   /** The user of the image's processes, if it is not root: a number or a name. */
   readonly uid?: number;
   readonly username?: string;
+  /** Kubarium's own field: a stand-in runs as root only because the real image's user is unknown. */
+  readonly userIsGuessed?: true;
   /** The image's configuration for values that the pod leaves out. */
   readonly pinned?: boolean;
 }

@@ -2,7 +2,7 @@
  * Images whose programs Kubarium does not run. Each row is `names | tags | ports | size in MB | user`.
  * Tags have the form of `TagRule.versions`, and `ANY` means the tags that most projects use.
  * The last tag of a row is `latest`. New tags go before it, so that stored runs keep their image.
- * A port may come from a variable. `-` means no port, and `ends` means a tool that does its work and ends. The default user is root.
+ * A port may come from a variable. `-` means no port, and `ends` means a tool that does its work and ends. Without a user, the real one is unknown, and the stand-in runs as root.
  */
 export const TABLE = `
 aaronshaf/dynamodb-admin instructure/dynamo-local-admin | ANY | 8001 8000 | 90
@@ -947,8 +947,8 @@ woodpeckerci/woodpecker-agent zilliz/attu | ANY | 3000 | 15
 woodpeckerci/woodpecker-server | ANY | 8000 9000 | 15
 xpkg.crossplane.io/crossplane/crossplane xpkg.upbound.io/crossplane/crossplane | ANY | 8080 9443 | 15
 yugabytedb/yugabyte | 0.* 1.* 2.* 3.* 4.* 5.* 6.* v1.* v2.* 4*.* latest | 7000 9000 5433 9042 | 40
-zabbix/zabbix-agent zabbix/zabbix-agent2 zabbix/zabbix-proxy-mysql zabbix/zabbix-server-mysql zabbix/zabbix-server-pgsql | ANY | 10051 10050 | 160
+zabbix/zabbix-agent zabbix/zabbix-agent2 zabbix/zabbix-proxy-mysql zabbix/zabbix-server-mysql zabbix/zabbix-server-pgsql | ANY | 10051 10050 | 160 | 1997
 zabbix/zabbix-appliance | ANY | 80 8080 | 160
-zabbix/zabbix-web-nginx-mysql zabbix/zabbix-web-nginx-pgsql | ANY | 8080 | 180
+zabbix/zabbix-web-nginx-mysql zabbix/zabbix-web-nginx-pgsql | ANY | 8080 | 180 | 1997
 zadam/trilium | ANY | 8080 | 90
 `;

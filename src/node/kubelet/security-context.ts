@@ -1,9 +1,12 @@
-import type { SecurityContext } from '../../api/protocols/cri.ts';
+import type { Image, SecurityContext } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import type { Kubelet } from './context.ts';
 import { ConfigError } from './environment.ts';
 import { podText, uidOf } from './format.ts';
 import { findContainer } from './runtime-status.ts';
+
+const GUESSED_USER =
+  "Kubarium doesn't know the user of this stand-in's real image, which may not be root. Set runAsUser to start it.";
 
 /** The user and rights of a container's processes. The container's fields win over the pod's. Throws ConfigError. */
 export async function securityContextOf(
@@ -17,9 +20,11 @@ export async function securityContextOf(
   const runAsUser = own.runAsUser ?? podWide.runAsUser;
   const runAsGroup = own.runAsGroup ?? podWide.runAsGroup;
   if ((own.runAsNonRoot ?? podWide.runAsNonRoot) === true) {
-    const problem = runAsUser === undefined ? await imageProblem(kubelet, image) : userProblem(Number(runAsUser));
+    const found = runAsUser === undefined ? (await kubelet.cri.call('imageStatus', { image })).image : undefined;
+    const problem = runAsUser === undefined ? imageProblem(found) : userProblem(Number(runAsUser));
+    const note = found?.userIsGuessed === true ? `. ${GUESSED_USER}` : '';
     if (problem !== undefined)
-      throw new ConfigError(`${problem} (pod: "${podText(pod)}", container: ${container.name})`);
+      throw new ConfigError(`${problem} (pod: "${podText(pod)}", container: ${container.name})${note}`);
   }
   const groups = [...(podWide.fsGroup === undefined ? [] : [podWide.fsGroup]), ...(podWide.supplementalGroups ?? [])];
   const profile = own.seccompProfile ?? podWide.seccompProfile;
@@ -63,8 +68,7 @@ function userProblem(uid: number): string | undefined {
   return uid === 0 ? "container's runAsUser breaks non-root policy" : undefined;
 }
 
-async function imageProblem(kubelet: Kubelet, image: string): Promise<string | undefined> {
-  const { image: found } = await kubelet.cri.call('imageStatus', { image });
+function imageProblem(found: Image | undefined): string | undefined {
   if (found?.username !== undefined)
     return `container has runAsNonRoot and image has non-numeric user (${found.username}), cannot verify user is non-root`;
   return (found?.uid ?? 0) === 0 ? 'container has runAsNonRoot and image will run as root' : undefined;

@@ -12,6 +12,7 @@ import { CriFailure } from './cri-error.ts';
 import { CUSTOM_TYPE, customEntry, UNKNOWN_HOST } from '../../oci/custom-image.ts';
 import type { ImageCatalogue } from '../../oci/catalogue.ts';
 import { REGISTRIES } from '../../oci/registries.ts';
+import { STAND_IN_ENTRYPOINT } from '../../oci/stand-in-notice.ts';
 import { findRelease, type CatalogueEntry } from '../../oci/releases.ts';
 import { formatReference, parseReference, type Reference } from '../../oci/image.ts';
 import { decodeImage, RecordStore, type ImageRecord } from './records.ts';
@@ -237,12 +238,15 @@ function imagesOf(catalogue: ImageCatalogue, records: readonly ImageRecord[]): r
     size: sizeOf(entry),
     // Every sandbox needs it.
     ...(entry.family.program === 'pause' ? { pinned: true } : {}),
-    ...userFields(entry.family.config.user),
+    ...userFields(entry),
   }));
 }
 
-function userFields(user: string | undefined): Pick<Image, 'uid' | 'username'> {
-  if (user === undefined) return {};
+function userFields({ family }: CatalogueEntry): Pick<Image, 'uid' | 'username' | 'userIsGuessed'> {
+  const { user } = family.config;
+  // A build that ends as a stand-in has another entrypoint, and its user is known from its Dockerfile.
+  const isGuessed = family.config.entrypoint?.[0] === STAND_IN_ENTRYPOINT;
+  if (user === undefined) return isGuessed ? { userIsGuessed: true } : {};
   return /^\d+$/.test(user) ? { uid: Number(user) } : { username: user };
 }
 

@@ -21,6 +21,11 @@ async function logOf(line: string, spec: object, container: object = {}): Promis
 }
 
 describe('a volume', () => {
+  it('that no container mounts does not hold up the Pod', async () => {
+    const volumes = [{ name: 'unused', hostPath: { path: '/missing', type: 'Directory' } }];
+    expect(await logOf('echo started', { volumes })).toBe('started\n');
+  });
+
   it('in memory gives new files their mode and the pod’s user and group', async () => {
     const spec = {
       securityContext: { runAsUser: 1001, fsGroup: 123 },
@@ -134,6 +139,17 @@ describe('a security context', () => {
       'uid=1000 gid=3000 groups=2000,3000,4000\ntouch: /f: Permission denied\n' +
         'ip: RTNETLINK answers: Operation not permitted\n',
     );
+  });
+
+  it.each([
+    ['zabbix/zabbix-agent', /"running"/],
+    ['zadam/trilium', /will run as root \(.*\)\. Kubarium doesn't know the user of this stand-in's real image/],
+  ])('does not guess the user of the stand-in for %s', async (image, state) => {
+    const sim = nodeOf([
+      manifest('p', { containers: [{ name: 'c', image, securityContext: { runAsNonRoot: true } }] }),
+    ]);
+    await sim.runFor(20 * SECOND);
+    expect(await ask(sim, 'GET /pods')).toMatch(state);
   });
 
   it('refuses an image that runs as root', async () => {
