@@ -14,6 +14,36 @@ export function virtualFile(task: Task, path: string): string | undefined {
   return make?.(task);
 }
 
+/** The text of a virtual or ordinary file. Throws FileError. */
+export function readAnyFile(task: Task, path: string): string {
+  const virtual = virtualFile(task, path);
+  if (virtual !== undefined) return virtual;
+  if (!path.startsWith('/proc/') || task.fs.kind(path) !== undefined) return task.fs.read(path);
+  if (OTHER_FILES.test(path)) throw new FileError('Kubarium does not simulate this file');
+  const parameter = parameterAt(path);
+  if (parameter !== undefined && !lacksModule(task, parameter))
+    throw new FileError('No such parameter, or Kubarium does not simulate it');
+  return task.fs.read(path);
+}
+
+/** Files that every Linux machine has, so "No such file or directory" would mislead. */
+const OTHER_FILES =
+  /^\/proc\/(?:cgroups|cmdline|devices|diskstats|filesystems|interrupts|modules|mounts|partitions|stat|vmstat|net\/(?:arp|dev|fib_trie|netstat|route|snmp|sockstat|tcp6?|udp6?|unix)|pressure\/(?:cpu|io|memory))$/;
+
+/** Parameters that describe the system, as `uname` does. */
+export const IDENTITY: Readonly<Record<string, (task: Task) => string>> = {
+  'kernel.arch': () => 'x86_64',
+  'kernel.domainname': () => '(none)',
+  'kernel.hostname': ({ context }) => context.hostname,
+  'kernel.osrelease': () => KERNEL_RELEASE,
+  'kernel.ostype': () => 'Linux',
+  'kernel.random.uuid': ({ env }) => randomUuid(env.choices.stream('uuid').hex(32)),
+  'kernel.version': () => '#1 SMP PREEMPT_DYNAMIC',
+};
+
+/** Version 4, with the variant bits set. */
+const randomUuid = (hex: string): string => uuidText(`${hex.slice(0, 12)}4${hex.slice(13, 16)}8${hex.slice(17)}`);
+
 const TRACKING_LIMIT = 'net.netfilter.nf_conntrack_max';
 const FORWARDING = 'net.ipv4.ip_forward';
 const ALIASES = new Map([
@@ -115,6 +145,7 @@ export function parameterWriter(task: Task, path: string): ((text: string) => vo
   const name = parameterAt(path);
   if (name === undefined || parameterOf(task, name) === undefined) return undefined;
   if (!mayChangeParameters(task)) throw new FileError('Read-only file system');
+  if (Object.hasOwn(IDENTITY, name)) throw new FileError('Kubarium does not simulate writing to this file');
   return (text) => {
     if (text.trim() !== '' && !changeParameter(task, name, text)) throw new WriteError('write error: Invalid argument');
   };
@@ -126,6 +157,7 @@ function parameterOf(task: Task, key: string): string | undefined {
   const name = ownName(key);
   const { context, env } = task;
   if (lacksModule(task, name)) return undefined;
+  if (Object.hasOwn(IDENTITY, name)) return `${IDENTITY[name]?.(task)}\n`;
   const value =
     env.disk.read(changeOf(task, name)) ??
     context.sysctls?.[name] ??

@@ -5,7 +5,7 @@ import { CGROUP_MOUNT } from '../control-group.ts';
 import { isEndless, readForever } from '../devices.ts';
 import { NULL_SINK, readAll } from '../pipe.ts';
 import { lateCommand } from '../late-command.ts';
-import { virtualFile } from '../virtual-files.ts';
+import { readAnyFile } from '../virtual-files.ts';
 import { removeEntry } from '../built-in-programs.ts';
 import type { Command, CommandTable, Task } from '../task.ts';
 import { hasGnuTools } from '../userland.ts';
@@ -43,9 +43,7 @@ export const eachInput = (
 ): Promise<number> => eachOperand(task, operands.length === 0 ? ['-'] : operands, action, "can't open");
 
 export function readFile(task: Task, operand: string): string {
-  const path = task.path(operand);
-  const virtual = virtualFile(task, path);
-  return virtual ?? task.fs.read(path);
+  return readAnyFile(task, task.path(operand));
 }
 
 const markingCat = lateCommand(async () => (await import('./marking-cat.ts')).markingCat);

@@ -3,7 +3,7 @@ import { byteLength, pieceEnd, sliceBytes } from '../../lib/byte-text.ts';
 import { checkItems, checkLength } from '../../lib/limits.ts';
 import { deviceBytes, deviceSource, isEndless } from '../devices.ts';
 import type { Task } from '../task.ts';
-import { virtualFile } from '../virtual-files.ts';
+import { readAnyFile, virtualFile } from '../virtual-files.ts';
 
 const CHUNK = 65_536;
 /** The work of finding or creating a file, in the steps of `Task.pace`. */
@@ -20,7 +20,7 @@ export async function* chunksOf(task: Task, operand: string): AsyncGenerator<str
   }
   const virtual = virtualFile(task, path);
   const zeros = virtual === undefined ? task.fs.sparseSize(path) : undefined;
-  if (zeros === undefined) yield virtual ?? task.fs.read(path);
+  if (zeros === undefined) yield virtual ?? readAnyFile(task, path);
   else yield* generated(task, '/dev/zero', zeros);
 }
 

@@ -17,6 +17,14 @@ it.each([
   ],
   ['sysctl -N kernel.keys', 'kernel.keys.root_maxbytes\nkernel.keys.root_maxkeys\n', ''],
   ['sysctl vm.swapiness=1', '', 'sysctl: cannot stat /proc/sys/vm/swapiness: No such file or directory\n'],
+  [
+    'f=/proc/sys/kernel/hostname; read a < $f; [ -f $f -a $a = $(hostname) -a $a = $(cat $f) ] && echo same',
+    'same\n',
+    '',
+  ],
+  ['sysctl -n kernel.ostype', 'Linux\n', ''],
+  ['u=/proc/sys/kernel/random/uuid; cat $u $u | uniq | grep -c -- -4...-8', '2\n', ''],
+  ['cat /proc/sys/kernel/sem /proc/net/tcp 2>&1 | grep -c "Kubarium does not simulate"', '2\n', ''],
   ['sysctl kernel.sem', '', 'sysctl: Kubarium does not simulate the parameter kernel.sem\n'],
   [
     'sysctl -q net.ipv4.conf.eth0.proxy_arp=1; sysctl -n net.ipv4.conf.eth0.proxy_arp',

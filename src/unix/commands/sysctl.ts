@@ -1,14 +1,21 @@
 import { deviceSource } from '../devices.ts';
 import { settingFiles, settingsIn } from '../kernel-settings.ts';
 import type { Command, Task } from '../task.ts';
-import { changeParameter, lacksModule, mayChangeParameters, PARAMETERS, virtualFile } from '../virtual-files.ts';
+import {
+  changeParameter,
+  IDENTITY,
+  lacksModule,
+  mayChangeParameters,
+  PARAMETERS,
+  virtualFile,
+} from '../virtual-files.ts';
 import { parseOptions } from './options.ts';
 import { sortedStrings } from '../../lib/order.ts';
 import { isRealParameter } from './real-parameters.ts';
 import { refuse, warnOfMissing } from './refuse.ts';
 
 const MAIN_FILE = '/etc/sysctl.conf';
-const NAMES = sortedStrings([...Object.keys(PARAMETERS), 'net.netfilter.nf_conntrack_count']);
+const NAMES = sortedStrings([...Object.keys({ ...PARAMETERS, ...IDENTITY }), 'net.netfilter.nf_conntrack_count']);
 
 /** Reads parameters of the kernel. Only privileged containers and the machine's own shell may change them. */
 export const sysctl: Command = async (task) => {
@@ -65,6 +72,7 @@ async function apply(task: Task, setting: string, flags: ReadonlySet<string>): P
     if (!mayChangeParameters(task)) return fail(`error setting key '${name}': Read-only file system`);
     if (counter !== undefined) return fail(`setting key "${name}": Operation not permitted`);
     if (value === undefined) await warnOfMissing(task, `the parameter ${name}`);
+    if (Object.hasOwn(IDENTITY, name)) await warnOfMissing(task, `changing ${name}`);
     if (!changeParameter(task, name, given)) return fail(`setting key "${name}": Invalid argument`);
     if (flags.has('q')) return 0;
   }

@@ -1,6 +1,6 @@
 import { FileError, NO_SUCH_FILE, WriteError } from '../file-system.ts';
 import { deviceSource } from '../devices.ts';
-import { parameterWriter, virtualFile } from '../virtual-files.ts';
+import { parameterWriter, readAnyFile } from '../virtual-files.ts';
 import { callbackSink, NULL_SINK, textSource, type Sink, type Source } from '../pipe.ts';
 import type { Task } from '../task.ts';
 import { shellOf } from '../userland.ts';
@@ -63,7 +63,7 @@ function complaint(task: Task, reading: boolean, name: string, reason: string): 
 
 function openRead(task: Task, name: string): Source {
   const path = task.path(name);
-  return deviceSource(task, path) ?? textSource(virtualFile(task, path) ?? task.fs.read(path));
+  return deviceSource(task, path) ?? textSource(readAnyFile(task, path));
 }
 
 function openWrite(task: Task, name: string, append: boolean, outer: Streams): Sink {

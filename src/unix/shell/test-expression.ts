@@ -1,15 +1,21 @@
 import { deeper } from '../../lib/limits.ts';
 import type { FileStatus } from '../attributes.ts';
 import type { Task } from '../task.ts';
+import { virtualFile } from '../virtual-files.ts';
 
 type Outcome = boolean | { readonly error: string };
+
+const PROC_FILE: FileStatus = { kind: 'file', mode: 0o444, uid: 0, gid: 0, size: 0, modified: undefined };
 
 /** `test` and `[`. Models POSIX test with -a, -o, ! and parentheses. */
 export function testExpression(task: Task, args: readonly string[]): Outcome {
   const { fs } = task;
   const resolve = (operand: string): string => task.path(operand);
-  const status = (operand: string): FileStatus | undefined =>
-    fs.kind(resolve(operand)) === undefined ? undefined : fs.status(resolve(operand));
+  const status = (operand: string): FileStatus | undefined => {
+    const path = resolve(operand);
+    if (fs.kind(path) !== undefined) return fs.status(path);
+    return path.startsWith('/proc/') && virtualFile(task, path) !== undefined ? PROC_FILE : undefined;
+  };
   let at = 0;
   let error: string | undefined;
   const or = (): boolean => {
