@@ -219,6 +219,7 @@ describe('the operator', () => {
 
   it.each([
     ['projectcalico.org/v3', 'GlobalNetworkPolicy', { selector: 'all()' }, "Calico's own policies"],
+    ['projectcalico.org/v3', 'IPPool', { cidr: '10.244.128.0/17' }, "Calico's API server"],
     ['crd.projectcalico.org/v1', 'NetworkPolicy', { selector: 'all()' }, "Calico's own policies"],
     ['crd.projectcalico.org/v1', 'BGPPeer', { peerIP: '10.0.0.1' }, 'BGP'],
     ['crd.projectcalico.org/v1', 'FelixConfiguration', { bpfEnabled: true }, "Calico's eBPF"],
@@ -234,6 +235,24 @@ describe('the operator', () => {
     const output = await type('kubectl apply -f inert.json');
     expect(output).toMatch(/^Warning: /);
     expect(output).toContain(`has no effect, because Kubarium does not simulate ${missing}`);
+  });
+
+  it('shows the working pools by default, and warns that those of projectcalico.org/v3 are others', async () => {
+    expect(await type(POOL)).toBe('10.244.0.0/17');
+    expect(await type('kubectl get ippools.projectcalico.org')).toContain("lists none of Calico's objects");
+  });
+
+  it('has a kube-controllers Pod that is not Ready while it cannot read the datastore', async () => {
+    const pod = 'pod -n calico-system -l k8s-app=calico-kube-controllers';
+    const grant = (verb: string) =>
+      watched.type(
+        `kubectl patch clusterrole calico-kube-controllers --type=json -p '[{"op":"replace","path":"/rules/0/verbs","value":["${verb}"]}]'`,
+      );
+    await grant('get');
+    await eventually(`kubectl get ${pod}`, '0/1');
+    expect(await type(`kubectl describe ${pod}`)).toContain('Readiness probe failed: Error verifying datastore: ');
+    await grant('*');
+    await eventually(`kubectl get ${pod}`, '1/1');
   });
 
   it('enforces a NetworkPolicy after a reboot', async () => {

@@ -30,7 +30,8 @@ const STATUS_COLUMNS = [
   { name: 'Since', type: 'date', jsonPath: conditionPath('Available', 'lastTransitionTime') },
 ];
 
-export async function defineKinds(client: Client, resources: readonly Resource[]): Promise<void> {
+/** `warning`: the API server adds it to every response about these kinds. */
+export async function defineKinds(client: Client, resources: readonly Resource[], warning?: string): Promise<void> {
   for (const { group, version, kind, plural, namespaced } of resources) {
     const served = {
       name: version,
@@ -38,6 +39,7 @@ export async function defineKinds(client: Client, resources: readonly Resource[]
       storage: true,
       schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
       subresources: { status: {} },
+      ...(warning === undefined ? {} : { deprecated: true, deprecationWarning: warning }),
       ...(kind === 'TigeraStatus' ? { additionalPrinterColumns: STATUS_COLUMNS } : {}),
     };
     const spec = { group, names: { kind, plural }, scope: namespaced ? 'Namespaced' : 'Cluster', versions: [served] };
@@ -45,10 +47,19 @@ export async function defineKinds(client: Client, resources: readonly Resource[]
   }
 }
 
+/** The real API server shows the stored objects of these kinds, which the model doesn't. */
+const DETACHED_KINDS =
+  'BlockAffinity CalicoNodeStatus ClusterInformation FelixConfiguration IPAMConfiguration IPPool IPReservation KubeControllersConfiguration';
+const DETACHED = `This kind of projectcalico.org/v3 lists none of Calico's objects and has no effect, because Kubarium does not simulate Calico's API server. For an IPPool, use ${CALICO_GROUP}/v1.`;
+
 /** The real one is an aggregated API server that stores projectcalico.org/v3 objects in the CRDs of crd.projectcalico.org. */
 export const apiServer = program('calico-apiserver', async (task, env, client) => {
-  const kinds = inGroup('projectcalico.org', INERT_KINDS).map((resource) => ({ ...resource, version: 'v3' }));
-  await defineKinds(client, kinds).catch(fatal('Failed to register projectcalico.org/v3'));
+  const register = (kinds: string, warning?: string): Promise<void> => {
+    const resources = inGroup('projectcalico.org', kinds).map((resource) => ({ ...resource, version: 'v3' }));
+    return defineKinds(client, resources, warning).catch(fatal('Failed to register projectcalico.org/v3'));
+  };
+  await register(INERT_KINDS);
+  await register(DETACHED_KINDS, DETACHED);
   env.print(
     "Kubarium does not simulate Calico's API server. Policies and BGP settings of projectcalico.org/v3 are stored but have no effect. For an IPPool, use crd.projectcalico.org/v1.\n",
   );

@@ -84,6 +84,7 @@ export async function checkHealth(task: Task, port: number, path: string, compla
   const response = await ask(task, 'localhost', port, { method: 'GET', path });
   if (!('failure' in response) && response.status === 200) return 0;
   const problem = 'failure' in response ? response.text : `${path.slice(1)} probe reporting ${response.status}`;
-  await task.printError(`${complaint}: ${problem}\n`);
+  const ownReason = 'failure' in response ? '' : response.body;
+  await task.printError(`${ownReason || `${complaint}: ${problem}`}\n`);
   return 1;
 }
