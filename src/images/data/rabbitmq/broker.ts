@@ -1,5 +1,4 @@
 import type { Exchange } from '../../../sim/net/http.ts';
-import { SECOND } from '../../../sim/env.ts';
 import type { Task } from '../../../unix/task.ts';
 import { sync } from '../../common/server.ts';
 import { nodeOf, request, type Definitions } from './node.ts';
@@ -60,27 +59,8 @@ export class Broker {
         await request(this.#task, node.split('@')[1] ?? '', 'members', members);
   }
 
-  /** The node's configuration may name a way to find its peers. A StatefulSet's first pod founds the cluster. */
-  async discover(log: (text: string) => Promise<void>): Promise<void> {
-    const { fs, vars } = this.#task;
-    const file = `${vars.get('RABBITMQ_CONFIG_FILE') ?? '/etc/rabbitmq/rabbitmq'}.conf`.replace(
-      /\.conf\.conf$/,
-      '.conf',
-    );
-    const text = fs.kind(file) === 'file' ? fs.read(file) : '';
-    const [, backend = ''] = /^\s*cluster_formation\.peer_discovery_backend\s*=\s*(\S+)/m.exec(text) ?? [];
-    if (backend === '' || this.#definitions.members.length > 1) return;
-    const own = nodeOf(this.#task);
-    const listed = [...text.matchAll(/^\s*cluster_formation\.classic_config\.nodes\.\d+\s*=\s*(\S+)/gm)].map(
-      ([, node = '']) => node,
-    );
-    const peers = backend.includes('classic') ? listed : [own.replace(/-\d+(?=\.|$)/, '-0')];
-    await log(`Peer discovery backend ${backend} returned ${peers.length} nodes`);
-    for (let tries = 0; tries < 10 && peers.some((peer) => peer !== own); tries++) {
-      for (const peer of peers)
-        if (peer !== own && (await this.join(peer))) return log(`Node '${peer}' selected for auto-clustering`);
-      await this.#task.sleep(SECOND);
-    }
+  get isClustered(): boolean {
+    return this.#definitions.members.length > 1;
   }
 
   async answer(exchange: Exchange): Promise<void> {

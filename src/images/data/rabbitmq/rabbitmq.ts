@@ -7,15 +7,16 @@ import { bitnami, entrypoint, serveBeside, serveUntilStopped } from '../../commo
 import { leaveRoot, ownedDirectory } from '../../common/start-up.ts';
 import { Broker } from './broker.ts';
 import { control, plugins } from './control.ts';
+import { discover, type Log } from './discovery.ts';
 import { PORT } from './node.ts';
 
 const DATA = '/var/lib/rabbitmq';
 
 const server: Command = async (task) => {
   const version = task.vars.get('RABBITMQ_VERSION') ?? task.context.version ?? '';
-  const log = (text: string): Promise<void> => {
+  const log: Log = (text, level = 'info') => {
     const time = formatMicroTime(task.env.now()).slice(0, 26).replace('T', ' ');
-    return task.print(`${time}+00:00 [info] <0.${task.pid + 208}.0> ${text}\n`);
+    return task.print(`${time}+00:00 [${level}] <0.${task.pid + 208}.0> ${text}\n`);
   };
   const broker = new Broker(task);
   await log(`Starting RabbitMQ ${version} on Erlang 27.3.4 [jit]`);
@@ -23,7 +24,10 @@ const server: Command = async (task) => {
     `\n  ##  ##      RabbitMQ ${version}\n  ##  ##\n  ##########  Copyright (c) 2007-2025 Broadcom Inc and/or its subsidiaries\n  ######  ##\n  ##########  Licensed under the MPL 2.0. Website: https://rabbitmq.com\n\n`,
   );
   await task.work(2 * SECOND);
-  await broker.discover(log);
+  if (!(await discover(task, broker, version, log))) {
+    await task.printError('\nBOOT FAILED\n===========\nException during startup:\n\nerror:{badmatch,ok}\n');
+    return 1;
+  }
   await log(`started TCP listener on [::]:${PORT}`);
   await log('Server startup complete; 0 plugins started.');
   // All tags behave as those with `-management`.
