@@ -33,7 +33,7 @@ export function accessToService(service: Service): Change[] {
 
 /** These refuse the visitors, treat them as one client, need another program, or hide an outage behind an error page. */
 const IGNORED =
-  /^nginx\.ingress\.kubernetes\.io\/(auth-.*|limit-.*|.*-source-range|.*-snippet|upstream-hash-by|default-backend|custom-headers|custom-http-errors|backend-protocol)$/;
+  /^nginx\.ingress\.kubernetes\.io\/(auth-.*|limit-.*|.*-source-range|.*-snippet|upstream-hash-by|default-backend|custom-headers|custom-http-errors)$/;
 const OLD_CLASS = 'kubernetes.io/ingress.class';
 
 export function accessToIngress({ metadata, spec }: Ingress): Change {

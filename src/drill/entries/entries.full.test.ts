@@ -42,6 +42,7 @@ const OBJECTS = [
   service('web', { sessionAffinity: 'ClientIP' }),
   service('cache', { selector: { app: 'cache' }, ports: [{ port: 6379 }] }),
   service('headless', { clusterIP: 'None', ports: [{ port: 8080, targetPort: 'main' }] }),
+  service('plain', { ports: [{ port: 443, targetPort: 80 }] }),
   service('peers', { clusterIP: 'None', publishNotReadyAddresses: true }),
   service('ports', {
     ports: [
@@ -119,6 +120,7 @@ test('each entry gets an address that reaches its pods', () => {
       "Service default/web:80 http://web.default.svc/ web",
       "Service default/cache:6379 tcp://cache.default.svc:6379 cache",
       "Service default/headless:8080 http://headless.default.svc/ web",
+      "Service default/plain:443 http://plain.default.svc:443/ web",
       "Service default/outer:80 http://outer.default.svc/ web",
       "Service default/outer:80 at its load balancer http://203.0.113.100/ web",
     ]

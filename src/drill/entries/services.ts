@@ -99,7 +99,7 @@ function serviceAddress(
 
 /** An answer proves more than a connection, so HTTP comes first. */
 function schemesOf({ name = '', appProtocol = name, port }: ServicePort): string[] {
-  if (appProtocol.startsWith('https') || port === 443) return ['https'];
+  if (appProtocol.startsWith('https') || port === 443) return ['https', 'http'];
   return appProtocol.startsWith('http') || port === 80 ? ['http'] : ['http', 'tcp'];
 }
 

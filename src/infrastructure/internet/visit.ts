@@ -4,7 +4,7 @@ import { parseCertificate } from '../../lib/x509/issued-certificate.ts';
 import { hostHeader, resolvedBy, type Url } from '../../lib/url.ts';
 import { MILLISECOND, type Env, type Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
-import { RpcFailure } from '../../sim/net/http.ts';
+import { NO_TLS, schemeOf, RpcFailure } from '../../sim/net/http.ts';
 import { lookUpName, parseResolvConf } from '../../sim/net/resolver.ts';
 import type { SetRoute } from './routes.ts';
 
@@ -47,7 +47,7 @@ async function attempt(env: Env, visit: Visit, target: Url, setRoute: SetRoute):
     const failure = await connectOnce(env, `${ip}:${target.port}`, timeout);
     return { ...(failure ? { error: curlText(failure, target, took()) } : { connected: true }), took: took() };
   }
-  const options = { protocol: 'pod', connectTimeout: timeout, timeout, ...tls } as const;
+  const options = { protocol: 'pod', scheme: schemeOf(target), connectTimeout: timeout, timeout, ...tls } as const;
   const client = createHttpClient(env, `${ip}:${target.port}`, options);
   try {
     const headers = { host: hostHeader(target), 'user-agent': 'curl/8.14.1', accept: '*/*' };
@@ -113,6 +113,7 @@ function curlText(failure: RpcFailure, target: Url, took: Micros): string {
         ? `Connection timed out after ${ms} milliseconds`
         : `Operation timed out after ${ms} milliseconds with 0 bytes received`;
     case 'reset':
+      if (failure.tls === NO_TLS) return 'TLS connect error: error:0A00010B:SSL routines::wrong version number';
       return 'Recv failure: Connection reset by peer';
     case 'cancelled':
       return 'Operation was aborted';

@@ -1,7 +1,7 @@
 import { secondsOf } from '../../lib/json-int64.ts';
 import type { Container, HTTPGetAction, LifecycleHandler } from '../../api/types.gen.ts';
 import { SECOND, type Env, type Micros } from '../../sim/env.ts';
-import { RpcFailure, SCHEME_HEADER, type HttpResponse } from '../../sim/net/http.ts';
+import { NO_TLS, RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import type { KubeletConfig } from './config.ts';
 import type { CriClient } from './cri-client.ts';
@@ -29,23 +29,27 @@ export async function httpGet(
 ): Promise<{ readonly url: string; readonly answer: HttpResponse }> {
   const host = action.host === undefined || action.host === '' ? podIp : action.host;
   const path = action.path ?? '/';
-  const scheme = (action.scheme ?? 'HTTP').toLowerCase();
+  const scheme = action.scheme === 'HTTPS' ? 'https' : 'http';
   const url = `${scheme}://${host}:${port}${path.startsWith('/') ? path : `/${path}`}`;
   const client = createHttpClient(env, `${host}:${port}`, {
     protocol: 'kubelet',
     timeout,
     connectTimeout: timeout,
     userAgent: agent,
+    scheme,
   });
   const headers = Object.fromEntries((action.httpHeaders ?? []).map(({ name, value }) => [name.toLowerCase(), value]));
   try {
     const answer = await client.request({
       method: 'GET',
       path: path.startsWith('/') ? path : `/${path}`,
-      headers: { host: `${host}:${port}`, accept: '*/*', ...headers, [SCHEME_HEADER]: scheme },
+      headers: { host: `${host}:${port}`, accept: '*/*', ...headers },
     });
-    if (answer.headers[SCHEME_HEADER] === 'http') throw new RpcFailure('reset', true, client.address, PLAIN_RESPONSE);
     return { url, answer };
+  } catch (error) {
+    if (error instanceof RpcFailure && error.tls === NO_TLS)
+      throw new RpcFailure('reset', true, client.address, PLAIN_RESPONSE);
+    throw error;
   } finally {
     client.close();
   }

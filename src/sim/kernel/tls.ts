@@ -1,5 +1,6 @@
 import type { Credentials, Micros } from '../env.ts';
 import type { Connection, Host, Listener, Process, World } from './world.ts';
+import { NO_TLS } from '../net/http.ts';
 import { splitAddress } from '../net/netfilter.ts';
 import type { Distrust } from '../session.ts';
 import { skewAt } from '../skew.ts';
@@ -41,10 +42,7 @@ export function distrustOfServer(world: World, connection: Connection): Distrust
   const { serverCertificate, toProxy } = connection;
   const { authorities, dialled, serverName, openssl, client } = connection.relayed ?? connection;
   if (authorities === undefined || toProxy) return undefined;
-  if (serverCertificate === undefined) {
-    const error = 'tls: first record does not look like a TLS handshake';
-    return { error, alert: 'tls: unexpected message' };
-  }
+  if (serverCertificate === undefined) return { error: NO_TLS, alert: 'tls: unexpected message' };
   if (world.tls === undefined) return UNKNOWN;
   const host = serverName ?? splitAddress(dialled).ip;
   return world.tls.distrustOf(serverCertificate, {

@@ -8,7 +8,9 @@ import {
   type Protocol,
 } from '../env.ts';
 import {
+  NO_TLS,
   RpcFailure,
+  SCHEME_HEADER,
   type HttpClient,
   type HttpClientOptions,
   type HttpResponse,
@@ -38,6 +40,8 @@ interface Session {
 export function createHttpClient(env: Env, address: Address, options: HttpClientOptions = {}): HttpClient {
   let session: Session | undefined;
   let nextStream = 1;
+  const common =
+    options.scheme === undefined ? options.headers : { ...options.headers, [SCHEME_HEADER]: options.scheme };
 
   const dial = (): Session => {
     const pending = new Map<number, Pending>();
@@ -72,7 +76,7 @@ export function createHttpClient(env: Env, address: Address, options: HttpClient
     const entry: Pending = { handlers, cause: env.cause(), protocol, streaming: false };
     pending.set(id, entry);
     const { body } = request;
-    const headers = options.headers === undefined ? request.headers : { ...options.headers, ...request.headers };
+    const headers = common === undefined ? request.headers : { ...common, ...request.headers };
     const agent = options.userAgent === undefined ? headers : { 'user-agent': options.userAgent, ...headers };
     const named = protocol === undefined ? {} : { protocol };
     connection.send(
@@ -169,6 +173,8 @@ function receive(env: Env, session: Session, { id, head, body }: Frame, address:
     switch (head.t) {
       case 'answer':
         session.pending.delete(id);
+        if (head.h?.[SCHEME_HEADER] !== undefined)
+          return handlers.fail?.(new RpcFailure('reset', true, address, NO_TLS));
         handlers.head?.({ status: head.c, headers: head.h ?? {}, body });
         handlers.end?.();
         return;

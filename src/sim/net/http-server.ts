@@ -68,13 +68,22 @@ export function serveHttp(env: Env, address: Address, handle: Handle, options: H
   };
 }
 
+const rejectTls: Handle = ({ respond }) => respond(400, '', { [SCHEME_HEADER]: 'http' });
+const rejectPlainHttp: Handle = ({ respond }) => respond(400, 'Client sent an HTTP request to an HTTPS server.\n');
+
 function begin(
   env: Env,
   connection: Connection,
   exchanges: Map<number, OpenExchange>,
   { id, head, body }: Frame,
   handle: Handle,
-  { protocol, text: takesText = false, credentials, anyScheme = protocol !== 'pod' }: HttpServerOptions,
+  {
+    protocol,
+    text: takesText = false,
+    credentials,
+    anyScheme = protocol !== 'pod',
+    plainHttp = rejectPlainHttp,
+  }: HttpServerOptions,
   count: (change: number) => void,
 ): void {
   if (head.t !== 'request') return;
@@ -101,17 +110,20 @@ function begin(
     return;
   }
   let headers = head.h ?? {};
+  let serve = handle;
   if (SCHEME_HEADER in headers) {
     const { [SCHEME_HEADER]: asked, ...others } = headers;
-    const own = credentials !== undefined ? 'https' : anyScheme ? undefined : 'http';
-    if (own !== undefined && own !== asked) {
-      finish();
-      send(encodeFrame(id, { t: 'answer', c: 400, h: { [SCHEME_HEADER]: own } }), { status: 400, shape: 'answer' });
-      return;
-    }
     headers = others;
+    if (asked === 'https' && credentials === undefined && !anyScheme) serve = rejectTls;
+    if (asked === 'http' && credentials !== undefined) {
+      if (plainHttp === 'close') {
+        finish();
+        return connection.close();
+      }
+      serve = plainHttp;
+    }
   }
-  handle({
+  serve({
     request: { method: head.m, path: head.p, headers, body },
     peer: connection.remote,
     certificate: connection.certificate,

@@ -57,10 +57,16 @@ export interface StreamHandlers {
   fail?(failure: RpcFailure): void;
 }
 
+export type Scheme = 'http' | 'https';
+
+export const schemeOf = ({ secure }: { readonly secure: boolean }): Scheme => (secure ? 'https' : 'http');
+
 export interface HttpClientOptions extends ConnectOptions {
   /** Default time-out of `request` in µs: 30 s. Streams have none. */
   readonly timeout?: Micros;
   readonly userAgent?: string;
+  /** What the client speaks. With it, a server that speaks the other scheme rejects the requests. */
+  readonly scheme?: Scheme | undefined;
   /** Headers of every request. */
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -105,8 +111,10 @@ export interface HttpServerOptions extends Pick<ListenHandlers, 'credentials' | 
   readonly protocol?: Protocol;
   /** The server's own protocol is text. A request of such text has an empty method. */
   readonly text?: boolean;
-  /** The real program might serve TLS although this model has no certificate, so probes may use either scheme. */
+  /** The real program might serve TLS although this model has no certificate, so clients may use either scheme. */
   readonly anyScheme?: boolean;
+  /** What a TLS server does with a plain HTTP request. Default: it responds with 400, as Go's servers do. */
+  readonly plainHttp?: Handle | 'close';
   /** Called if the address cannot be bound. */
   error?(reason: string): void;
   /** The TLS handshake with a client failed on either side. */
@@ -146,5 +154,8 @@ function goReason(failure: Pick<RpcFailure, 'reason' | 'definite' | 'address' | 
   }
 }
 
-/** A pseudo-header: the client speaks `http` or `https`. A server that speaks the other one responds with 400 and its own scheme. */
+/** A pseudo-header: the client speaks `http` or `https`. In a response, it means that the server has no TLS. */
 export const SCHEME_HEADER = ':scheme';
+
+/** The handshake error of a client whose server has no TLS. */
+export const NO_TLS = 'tls: first record does not look like a TLS handshake';

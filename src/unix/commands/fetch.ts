@@ -3,7 +3,7 @@ import { hostHeader, type Url } from '../../lib/url.ts';
 import type { ConnectOptions, Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { NOTE_HEADER } from '../../sim/net/downloads.ts';
-import type { HttpResponse } from '../../sim/net/http.ts';
+import { schemeOf, type HttpResponse } from '../../sim/net/http.ts';
 import type { Task } from '../task.ts';
 
 export interface Fetch {
@@ -26,6 +26,7 @@ export async function fetchUrl(task: Task, fetch: Fetch): Promise<HttpResponse> 
   const { url, timeout, connectTimeout } = fetch;
   const client = createHttpClient(task.env, `${fetch.ip}:${url.port}`, {
     protocol: 'pod',
+    scheme: schemeOf(url),
     timeout,
     connectTimeout,
     ...(fetch.from === undefined ? {} : { from: fetch.from }),

@@ -3,7 +3,7 @@ import { hostHeader, parseUrl, type Url } from '../../lib/url.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
-import { RpcFailure } from '../../sim/net/http.ts';
+import { schemeOf, RpcFailure } from '../../sim/net/http.ts';
 import type { Command, Task } from '../task.ts';
 import { findHost } from './find-host.ts';
 import { parseOptions } from './options.ts';
@@ -49,7 +49,12 @@ async function run(task: Task, load: Load, ip: string): Promise<Report> {
   const headers = { host: hostHeader(load.url), ...load.headers };
   let [left, bytes, server] = [load.requests, 0, ''];
   const work = async (): Promise<void> => {
-    const connect = () => createHttpClient(env, `${ip}:${load.url.port}`, { protocol: 'pod', timeout: 20 * SECOND });
+    const connect = () =>
+      createHttpClient(env, `${ip}:${load.url.port}`, {
+        protocol: 'pod',
+        scheme: schemeOf(load.url),
+        timeout: 20 * SECOND,
+      });
     let client = connect();
     while (left > 0 && env.uptime() - started < load.duration) {
       left--;

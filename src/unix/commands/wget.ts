@@ -35,6 +35,7 @@ export const wget: Command = checked('wget', async (task) => {
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;
       if (error.reason === 'timeout' && options.values.has('T')) return complain(task, 'download timed out');
+      if (error.tls !== undefined) return complain(task, 'error getting response: Connection reset by peer');
       return complain(task, `can't connect to remote host (${ip}): ${reasonOf(error)}`);
     }
     if (options.flags.has('S'))

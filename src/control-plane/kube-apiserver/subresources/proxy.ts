@@ -56,7 +56,8 @@ async function forward(server: Server, ctx: RequestContext, address: string): Pr
   const { method, headers, body } = exchange.request;
   if (rest === '' && (method === 'GET' || method === 'HEAD'))
     return exchange.respond(301, '', { location: `${prefix}/${search}` });
-  const client = server.createHttpClient(server.env, address, { protocol: 'pod', timeout: MINUTE });
+  const scheme = /^https:.*:/.test(info.name) ? 'https' : 'http';
+  const client = server.createHttpClient(server.env, address, { protocol: 'pod', scheme, timeout: MINUTE });
   try {
     const { authorization: _token, host: _host, ...passed } = headers;
     const path = (rest || '/') + search;
@@ -65,7 +66,7 @@ async function forward(server: Server, ctx: RequestContext, address: string): Pr
     exchange.respond(status, rewritten(answer, prefix), { ...answered, ...locationOf(answered['location'], prefix) });
   } catch (error) {
     if (!(error instanceof RpcFailure)) throw error;
-    throw serviceUnavailable(`error trying to reach service: ${CAUSES[error.reason](address)}`);
+    throw serviceUnavailable(`error trying to reach service: ${error.tls ?? CAUSES[error.reason](address)}`);
   } finally {
     client.close();
   }

@@ -6,7 +6,13 @@ import { parseJson, stringifyJson } from '../../../lib/json-int64.ts';
 import { isObject, isTooDeep } from '../../../lib/json.ts';
 import { readPem } from '../../../lib/x509/pem.ts';
 import { SECOND, SYSTEM_AUTHORITIES, type Micros } from '../../../sim/env.ts';
-import { RpcFailure, type HttpClientOptions, type HttpResponse, type RequestInit } from '../../../sim/net/http.ts';
+import {
+  NO_TLS,
+  RpcFailure,
+  type HttpClientOptions,
+  type HttpResponse,
+  type RequestInit,
+} from '../../../sim/net/http.ts';
 import type { Server } from '../server.ts';
 import { resolve, targetOf } from './target.ts';
 
@@ -25,7 +31,6 @@ export class WebhookError extends Error {
 
 /** A server keeps at most so many idle connections to webhooks. */
 const MAX_IDLE_CONNECTIONS = 200;
-const NO_TLS = 'tls: first record does not look like a TLS handshake';
 const PLAIN_ANSWER = 'http: server gave HTTP response to HTTPS client';
 const STAND_IN =
   "The webhook's pod is a stand-in: Kubarium does not run its real program. Delete the webhook's configuration to continue without it";

@@ -23,6 +23,8 @@ interface Server {
   readonly required?: readonly string[];
   /** The address of a server without which it does not start. */
   readonly needs?: string;
+  /** The real program turns TLS on without any setting. */
+  readonly anyScheme?: true;
 }
 
 /** How long a program tries to reach the server that it needs. */
@@ -53,7 +55,11 @@ async function serve(task: Task, server: Server): Promise<number> {
   if (log !== undefined) await task.print(`${log(task)}\n`);
   task.env.spawn(async () => protocol.begin?.(task));
   const listen = (port: number): Promise<number> =>
-    webService({ port, routes: { ...server.routes, '*': protocol.answer } })(task);
+    webService({
+      port,
+      ...(server.anyScheme && { anyScheme: true }),
+      routes: { ...server.routes, '*': protocol.answer },
+    })(task);
   const [first = 80, ...others] = portsOf(task, server.ports);
   for (const port of others) task.env.spawn(async () => void (await listen(port)));
   return listen(first);
@@ -112,6 +118,7 @@ export const services: Readonly<Record<string, ImageContent>> = {
   }),
   elasticsearch: contentOf({
     protocol: PROTOCOLS.elasticsearch,
+    anyScheme: true,
     ports: '${http.port:-9200} 9300',
     routes: {
       '/': (visit) => ({ type: 'application/json; charset=UTF-8', text: `${JSON.stringify(about(visit), null, 2)}\n` }),

@@ -1,6 +1,6 @@
 // Annotations that the controller does not accept. Models internal/ingress/annotations.
 import type { EndpointSlice, Ingress, Secret, Service } from '../../../api/types.gen.ts';
-import { annotationsOf, DEFAULTS, listOf, type Settings } from './settings.ts';
+import { annotationsOf, backendProtocolOf, DEFAULTS, listOf, type Settings } from './settings.ts';
 
 /** Annotations that can change nginx's whole configuration. The controller reads them in groups. */
 const CRITICAL: Readonly<Record<string, string>> = {
@@ -18,6 +18,28 @@ export function riskOf(ingress: Ingress, settings: Settings): string | undefined
   return risky === undefined
     ? undefined
     : `annotation group ${CRITICAL[risky] ?? ''} contains risky annotation based on ingress configuration`;
+}
+
+/** Annotations that change the responses of the real controller, but not those of the model. */
+const NOT_SIMULATED = new Set(
+  `affinity-canary-behavior affinity-mode auth-always-set-cookie auth-cache-key auth-proxy-set-headers auth-request-redirect
+  auth-signin-redirect-param auth-snippet connection-proxy-header disable-proxy-intercept-errors enable-modsecurity
+  enable-owasp-core-rules fastcgi-index fastcgi-params-configmap limit-rate load-balance modsecurity-snippet proxy-cookie-domain
+  proxy-cookie-path proxy-redirect-from proxy-ssl-secret proxy-ssl-verify relative-redirects server-snippet
+  session-cookie-change-on-failure
+  ssl-ciphers ssl-passthrough stream-snippet upstream-hash-by-subset use-port-in-redirects`.split(/\s+/),
+);
+
+/** Each has the form `name=value`. gRPC and FastCGI backends get ordinary HTTP requests. */
+export function ignoredAnnotations(ingress: Ingress): readonly string[] {
+  const annotations = annotationsOf(ingress);
+  const isIgnored = ([name, value]: [string, string]): boolean =>
+    name === 'backend-protocol'
+      ? !backendProtocolOf(annotations).includes('HTTP')
+      : NOT_SIMULATED.has(name) && !['false', 'off', '0'].includes(value);
+  return Object.entries(annotations)
+    .filter(isIgnored)
+    .map(([name, value]) => `${name}=${value.split('\n')[0]}`);
 }
 
 /** Why nobody may use the locations of an Ingress. */

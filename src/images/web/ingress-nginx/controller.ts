@@ -2,6 +2,7 @@
 import type { ConfigMap, Ingress, KubeObject } from '../../../api/types.gen.ts';
 import { inClusterClient } from '../../../client/component-client.ts';
 import type { Client } from '../../../client/client.ts';
+import { reportIgnored } from '../../../client/command-line/settings.ts';
 import { createEventRecorder } from '../../../client/events.ts';
 import { createInformers } from '../../../client/informers.ts';
 import { logError, logInfo, logText } from '../../../client/klog.ts';
@@ -17,7 +18,7 @@ import { safely } from '../ingress/ports.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
 import { componentEnv, execInPlace, flag } from '../../common/server.ts';
 import { serveAdmission } from './admission.ts';
-import { denialOf, riskOf, type Source } from './annotations.ts';
+import { denialOf, ignoredAnnotations, riskOf, type Source } from './annotations.ts';
 import { credentialsOf, fakeCertificate } from './certificate.ts';
 import { endpointsOfService, serversOf, type Backend } from './configuration.ts';
 import { Metrics } from './metrics.ts';
@@ -68,6 +69,7 @@ const controller: Command = async (task) => {
       {
         protocol: 'pod',
         ...(secure ? { credentials: fake } : {}),
+        plainHttp: safely(task, (exchange) => proxy.serve(exchange, false, true)),
       },
     );
   const plain = listen(80, false);
@@ -241,6 +243,10 @@ function watch(
             ingressclass: ingress.spec.ingressClassName ?? name,
           });
         recorder.event(ingress, 'Normal', 'Sync', 'Scheduled for sync');
+        const reported = old === undefined ? [] : ignoredAnnotations(old);
+        for (const annotation of ignoredAnnotations(ingress))
+          if (!reported.includes(annotation))
+            reportIgnored(env, { component: 'ingress-nginx' }, `${annotation} of Ingress ${key}`);
         const risk = riskOf(ingress, dataOf(own));
         if (risk !== undefined) logText(env, 'E', 'store.go:941', risk);
         const denial = denialOf(source(), ingress);

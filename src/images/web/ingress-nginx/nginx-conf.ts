@@ -2,7 +2,7 @@
 import type { Location, Server } from './configuration.ts';
 import type { Configuration } from './proxy.ts';
 import { retryConditions } from './retries.ts';
-import { isOn, listOf } from './settings.ts';
+import { backendProtocolOf, isOn, listOf } from './settings.ts';
 
 const block = (head: string, lines: readonly string[]): readonly string[] => [
   `${head} {`,
@@ -89,6 +89,14 @@ function clientLines({ authorities, settings }: NonNullable<Server['clients']>):
   ];
 }
 
+const PASS: Readonly<Record<string, string>> = {
+  AUTO_HTTP: 'proxy_pass $scheme://upstream_balancer;',
+  FCGI: 'fastcgi_pass upstream_balancer;',
+  GRPC: 'grpc_pass grpc://upstream_balancer;',
+  GRPCS: 'grpc_pass grpcs://upstream_balancer;',
+  HTTPS: 'proxy_pass https://upstream_balancer;',
+};
+
 function locationBlock(location: Location): readonly string[] {
   const { path, exact, pattern, settings, namespace, ingress, service, port, backend } = location;
   const head = pattern !== undefined ? `location ~* "^${path}"` : exact ? `location = ${path}` : `location ${path}`;
@@ -131,7 +139,7 @@ function locationBlock(location: Location): readonly string[] {
     '',
     ...(settings['configuration-snippet'] ?? '').split('\n').filter((line) => line.trim() !== ''),
     ...(rewrite === undefined ? [] : [`rewrite "(?i)${path}" ${rewrite} break;`]),
-    'proxy_pass http://upstream_balancer;',
+    PASS[backendProtocolOf(settings)] ?? 'proxy_pass http://upstream_balancer;',
     '',
     'proxy_redirect                          off;',
   ]);

@@ -4,11 +4,12 @@ import { formatHttpDate, toCivil } from '../../../lib/time.ts';
 import { parseUrl } from '../../../lib/url.ts';
 import type { Micros } from '../../../sim/env.ts';
 import { createHttpClient } from '../../../sim/net/http-client.ts';
-import { RpcFailure, type Exchange, type HttpResponse } from '../../../sim/net/http.ts';
+import { NO_TLS, RpcFailure, type Exchange, type HttpResponse } from '../../../sim/net/http.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Task } from '../../../unix/task.ts';
 import { ask } from '../../common/client.ts';
 import { cookieOf } from '../../common/web-server.ts';
+import { UPSTREAM_WITHOUT_TLS } from '../nginx/pages.ts';
 import { access } from './access.ts';
 import { preferred, sessionCookie, sessionOf } from './affinity.ts';
 import { clientHeaders, refuseClient } from './clients.ts';
@@ -17,6 +18,7 @@ import { errorPage, type HttpReply } from './pages.ts';
 import { corsHeaders, redirect, toOtherHost } from './redirects.ts';
 import { shouldRetry, type Attempt } from './retries.ts';
 import {
+  backendSchemeOf,
   bytesOf,
   DEFAULTS,
   directivesOf,
@@ -58,7 +60,8 @@ export class Proxy {
     this.#done = done;
   }
 
-  async serve(exchange: Exchange, secure: boolean): Promise<void> {
+  /** `lacksTls`: the client has sent plain HTTP to the HTTPS port. */
+  async serve(exchange: Exchange, secure: boolean, lacksTls = false): Promise<void> {
     const { env } = this.#task;
     const { settings, servers, addHeaders } = this.configuration;
     const { method, path, headers } = exchange.request;
@@ -79,7 +82,7 @@ export class Proxy {
       alternative: '',
       user: '',
     };
-    const { status, headers: own, body } = await this.#limited(visit);
+    const { status, headers: own, body } = lacksTls ? this.#error(497) : await this.#limited(visit);
     const text = method === 'HEAD' ? '' : body;
     const { server: _, ...passed } = own;
     exchange.respond(status, text, {
@@ -229,6 +232,7 @@ export class Proxy {
     const { env } = this.#task;
     const { method, body } = visit.request;
     const settings = visit.location?.settings ?? this.configuration.settings;
+    const scheme = backendSchemeOf(settings, visit.secure);
     const firstStarted = env.uptime();
     for (let tries = 1; ; tries++) {
       const retries = (outcome: Attempt['outcome'], wasSent: boolean): boolean =>
@@ -243,6 +247,7 @@ export class Proxy {
       }
       const client = createHttpClient(env, `${ip}:${port}`, {
         protocol: 'pod',
+        scheme,
         connectTimeout: secondsOf(settings, 'proxy-connect-timeout'),
         timeout: secondsOf(settings, 'proxy-read-timeout'),
       });
@@ -255,7 +260,7 @@ export class Proxy {
         if (!(error instanceof RpcFailure)) throw error;
         const failure = error.reason === 'timeout' ? 504 : 502;
         visit.tries.push({ address: `${ip}:${port}`, length: 0, took: took(), status: failure });
-        this.#explain(visit, failureText(error), `http://${ip}:${port}${path}`);
+        this.#explain(visit, failureText(error), `${scheme ?? 'http'}://${ip}:${port}${path}`);
         if (!retries(error.reason === 'timeout' ? 'timeout' : 'error', !error.definite)) return this.#error(failure);
       } finally {
         client.close();
@@ -358,7 +363,8 @@ function returnedAnswer([code = '', text = '']: readonly string[], visit: Visit)
   return { ...page, headers: { ...page.headers, location: value } };
 }
 
-function failureText({ reason }: RpcFailure): string {
+function failureText({ reason, tls }: RpcFailure): string {
+  if (tls === NO_TLS) return UPSTREAM_WITHOUT_TLS;
   switch (reason) {
     case 'refused':
       return 'connect() failed (111: Connection refused) while connecting to upstream';

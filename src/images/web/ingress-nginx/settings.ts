@@ -1,5 +1,6 @@
 // The settings of the controller's ConfigMap and of annotations. Both use the same names. Models internal/ingress/controller/config.
 import type { Ingress } from '../../../api/types.gen.ts';
+import { schemeOf, type Scheme } from '../../../sim/net/http.ts';
 import { inCidr } from '../../../sim/net/netfilter.ts';
 import { SECOND, type Micros } from '../../../sim/env.ts';
 
@@ -61,6 +62,19 @@ export function settingsOf(ingress: Ingress, global: Settings): Settings {
 }
 
 export const isOn = (settings: Settings, name: string): boolean => settings[name] === 'true';
+
+/** An invalid value means HTTP. */
+export function backendProtocolOf(settings: Settings): string {
+  const protocol = (settings['backend-protocol'] ?? '').trim().toUpperCase();
+  return ['AUTO_HTTP', 'FCGI', 'GRPC', 'GRPCS', 'HTTPS'].includes(protocol) ? protocol : 'HTTP';
+}
+
+/** What the controller speaks to a backend. Undefined: either, because the model has neither FastCGI nor TLS passthrough. */
+export function backendSchemeOf(settings: Settings, clientIsSecure: boolean): Scheme | undefined {
+  const protocol = backendProtocolOf(settings);
+  if (protocol === 'FCGI' || (clientIsSecure && isOn(settings, 'ssl-passthrough'))) return undefined;
+  return schemeOf({ secure: protocol === 'AUTO_HTTP' ? clientIsSecure : protocol.endsWith('S') });
+}
 
 /** Undefined: there is no valid number. */
 export function numberOf(settings: Settings, name: string): number | undefined {

@@ -37,6 +37,7 @@ export function openPort(
   const { env } = task;
   return serveHttp(env, `${env.ip}:${port}`, safely(task, serve), {
     protocol: 'pod',
+    plainHttp: 'close',
     ...(credentials && { credentials }),
   });
 }

@@ -1,13 +1,13 @@
 // How nginx answers a request: rewrites, access, then a proxy or a file. Models the phases of ngx_http_core_module.c.
 import { SECOND, type Micros } from '../../../sim/env.ts';
 import { createHttpClient } from '../../../sim/net/http-client.ts';
-import { RpcFailure } from '../../../sim/net/http.ts';
+import { NO_TLS, RpcFailure, schemeOf } from '../../../sim/net/http.ts';
 import { inCidr } from '../../../sim/net/netfilter.ts';
 import type { Task } from '../../../unix/task.ts';
 import { userOf } from '../../common/basic-auth.ts';
 import { findLocation, findServer, named, patternOf, type Configuration, type Location } from './configuration.ts';
 import type { Directive } from './directives.ts';
-import { errorPage, type HttpReply } from './pages.ts';
+import { errorPage, UPSTREAM_WITHOUT_TLS, type HttpReply } from './pages.ts';
 import { resolveAtRuntime, resolverHosts } from './resolver.ts';
 import type { Visit } from './visit.ts';
 
@@ -15,6 +15,7 @@ import type { Visit } from './visit.ts';
 type Outcome = HttpReply | { readonly to: string };
 
 const MOST_JUMPS = 10;
+const REDIRECTS = [301, 302, 303, 307, 308];
 const NOTHING: readonly Directive[] = [];
 
 /** Facts that outlive a request. */
@@ -29,9 +30,11 @@ export interface Server {
   readonly complain: (visit: Visit, text: string) => void;
 }
 
-export async function answer(server: Server, visit: Visit): Promise<HttpReply> {
+/** `lacksTls`: the client has sent plain HTTP to an `ssl` listener. */
+export async function answer(server: Server, visit: Visit, lacksTls: boolean): Promise<HttpReply> {
   visit.server = findServer(server.configuration.servers, visit.port, visit.host);
-  const first = refuseClient(server, visit) ?? rewrite(server, visit, visit.server?.directives ?? []);
+  const refusal = lacksTls ? fail(server, visit, 497) : refuseClient(server, visit);
+  const first = refusal ?? rewrite(server, visit, visit.server?.directives ?? []);
   const found = isAnswer(first) ? first : await locate(server, visit);
   const own = await ownPage(server, visit, found);
   return { ...own, headers: { ...own.headers, ...addedHeaders(server, visit, own.status) } };
@@ -178,8 +181,7 @@ function returned(server: Server, visit: Visit, [first = '', second]: readonly s
   if (!/^\d+$/.test(first)) return fail(server, visit, 302, { location: visit.expand(first) });
   const status = Number(first);
   const value = visit.expand(second ?? '');
-  if ([301, 302, 303, 307, 308].includes(status))
-    return fail(server, visit, status, { location: absolute(visit, value) });
+  if (REDIRECTS.includes(status)) return fail(server, visit, status, { location: absolute(visit, value) });
   if (second === undefined && status >= 300) return fail(server, visit, status);
   return text(status, value, setting(server, visit, 'default_type') ?? 'text/plain');
 }
@@ -285,6 +287,7 @@ async function proxy(
       protocol: 'pod',
       connectTimeout: timeOf(setting(server, visit, 'proxy_connect_timeout')),
       timeout: timeOf(setting(server, visit, 'proxy_read_timeout')),
+      ...(pass.name === 'proxy_pass' && { scheme: schemeOf({ secure: scheme === 'https' }) }),
       ...(scheme === 'https' ? { serverName: name } : {}),
     });
     const note = (status: number): void => {
@@ -329,7 +332,8 @@ function proxyHeaders(
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
 }
 
-function failureText({ reason }: RpcFailure): string {
+function failureText({ reason, tls }: RpcFailure): string {
+  if (tls === NO_TLS) return UPSTREAM_WITHOUT_TLS;
   switch (reason) {
     case 'refused':
       return 'connect() failed (111: Connection refused) while connecting to upstream';
@@ -419,11 +423,14 @@ async function ownPage(server: Server, visit: Visit, found: HttpReply): Promise<
   const isOwn =
     visit.upstream === undefined || visit.upstream.status >= 502 || found.headers['content-type'] === 'text/html';
   if (found.status < 300 || !isOwn || named(visit.location?.directives ?? [], 'return').length > 0) return found;
-  const rule = settings(server, visit, 'error_page').find(({ words }) => words.includes(String(found.status)));
+  const rule = settings(server, visit, 'error_page').find(({ words }) =>
+    words.includes(String(found.code ?? found.status)),
+  );
   const to = visit.expand(rule?.words.at(-1) ?? '');
   if (to === '' || visit.server === undefined) return found;
-  if (/^https?:/.test(to)) return fail(server, visit, 302, { location: to });
   const forced = rule?.words.find((word) => word.startsWith('='))?.slice(1);
+  if (/^https?:/.test(to))
+    return fail(server, visit, REDIRECTS.includes(Number(forced)) ? Number(forced) : 302, { location: to });
   jump(visit, to);
   const { locations } = visit.server;
   const target = to.startsWith('@') ? locations.find(({ path }) => path === to) : findLocation(visit.server, visit.uri);

@@ -2,6 +2,8 @@ export interface HttpReply {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  /** nginx's own code for this error, which `error_page` names instead of the status. */
+  readonly code?: number;
 }
 
 /** nginx's names of status codes, which differ from the standard's. */
@@ -29,6 +31,7 @@ const TITLES: Readonly<Record<number, string>> = {
 const EXPLANATIONS: Readonly<Record<number, string>> = {
   495: 'The SSL certificate error',
   496: 'No required SSL certificate was sent',
+  497: 'The plain HTTP request was sent to HTTPS port',
 };
 
 /** `server`: nginx's name, with or without its version. */
@@ -39,6 +42,14 @@ export function errorPage(code: number, server: string, more: HttpReply['headers
   const [title, line] =
     explanation === undefined ? [heading, ''] : [`${status} ${explanation}`, `<center>${explanation}</center>\r\n`];
   const body = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${heading}</h1></center>\r\n${line}<hr><center>${server}</center>\r\n</body>\r\n</html>\r\n`;
-  const headers = { 'content-type': 'text/html', 'content-length': String(body.length), connection: 'keep-alive' };
-  return { status, headers: { ...headers, ...more }, body };
+  const headers = {
+    'content-type': 'text/html',
+    'content-length': String(body.length),
+    connection: explanation === undefined ? 'keep-alive' : 'close',
+  };
+  return { status, headers: { ...headers, ...more }, body, code };
 }
+
+/** The error log's text when `proxy_pass https://…` reaches a server without TLS. */
+export const UPSTREAM_WITHOUT_TLS =
+  'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream';

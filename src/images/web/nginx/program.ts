@@ -3,7 +3,7 @@ import { formatHttpDate, toCivil } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Credentials } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
-import type { HttpServer } from '../../../sim/net/http.ts';
+import type { Exchange, HttpServer } from '../../../sim/net/http.ts';
 import { envsubst } from '../../../unix/commands/envsubst.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Command, Task } from '../../../unix/task.ts';
@@ -114,7 +114,7 @@ class Master {
   readonly #version: string;
   readonly #path: string;
   readonly #ended;
-  readonly #open = new Map<string, HttpServer>();
+  readonly #open = new Map<string, HttpServer & { readonly secure: boolean }>();
   readonly #turns = new Map<string, number>();
   #server: Server | undefined;
   #complaints = 0;
@@ -176,7 +176,8 @@ class Master {
         for (const listener of listeners) {
           const key = `${listener.ip ?? task.env.ip}:${listener.port}`;
           const credentials = listener.secure ? credentialsOf(task, configuration, directives) : undefined;
-          if (!wanted.has(key)) wanted.set(key, { listener, credentials });
+          // One server with `ssl` turns TLS on for all servers on that port.
+          if (wanted.get(key)?.listener.secure !== true) wanted.set(key, { listener, credentials });
         }
     } catch (error) {
       if (!(error instanceof ConfigurationError)) throw error;
@@ -192,13 +193,14 @@ class Master {
       complain: (visit, text) => this.#complain(visit, text),
     };
     for (const [key, server] of this.#open)
-      if (!wanted.has(key)) {
+      if (wanted.get(key)?.listener.secure !== server.secure) {
         server.close();
         this.#open.delete(key);
       }
     for (const [key, { listener, credentials }] of wanted) {
       const known = this.#open.get(key);
-      if (known === undefined) this.#open.set(key, this.#listen(key, listener, credentials));
+      if (known === undefined)
+        this.#open.set(key, Object.assign(this.#listen(key, listener, credentials), { secure: listener.secure }));
       else if (credentials !== undefined) known.present({ credentials });
     }
     return true;
@@ -206,34 +208,33 @@ class Master {
 
   #listen(address: string, { port, secure }: Listener, credentials: Credentials | undefined): HttpServer {
     const task = this.#task;
-    return serveHttp(
-      task.env,
-      address,
-      (exchange) =>
-        task.env.spawn(() => this.#answer(new Visit(task.env, task.context.hostname, exchange, port, secure))),
-      {
-        protocol: 'pod',
-        credentials,
-        error: () =>
-          task.env.spawn(async () => {
-            for (let i = 0; i < 5; i++) {
-              await notice(task, `bind() to 0.0.0.0:${port} failed (98: Address already in use)`, 'emerg');
-              if (i < 4) await task.env.sleep(500_000);
-            }
-            await notice(task, 'still could not bind()', 'emerg');
-            this.#ended.resolve(1);
-          }),
-      },
-    );
+    const serve = (exchange: Exchange, lacksTls = false): void => {
+      const visit = new Visit(task.env, task.context.hostname, exchange, port, secure && !lacksTls);
+      task.env.spawn(() => this.#answer(visit, lacksTls));
+    };
+    return serveHttp(task.env, address, serve, {
+      protocol: 'pod',
+      credentials,
+      plainHttp: (exchange) => serve(exchange, true),
+      error: () =>
+        task.env.spawn(async () => {
+          for (let i = 0; i < 5; i++) {
+            await notice(task, `bind() to 0.0.0.0:${port} failed (98: Address already in use)`, 'emerg');
+            if (i < 4) await task.env.sleep(500_000);
+          }
+          await notice(task, 'still could not bind()', 'emerg');
+          this.#ended.resolve(1);
+        }),
+    });
   }
 
-  async #answer(visit: Visit): Promise<void> {
+  async #answer(visit: Visit, lacksTls: boolean): Promise<void> {
     const server = this.#server;
     if (server === undefined || !this.#hasWorkers) return;
     const { status, headers, body } = await answerSafely(
       this.#task,
       visit.exchange.request,
-      () => answer(server, visit),
+      () => answer(server, visit, lacksTls),
       { status: 500, headers: {}, body: '' },
     );
     const text = visit.exchange.request.method === 'HEAD' ? '' : body;

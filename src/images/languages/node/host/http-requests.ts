@@ -1,7 +1,8 @@
 // The requests of `fetch`, `http` and `https`. Each has a connection of its own over the simulated network.
 import { publicAuthority } from '../../../../lib/x509/public-authority.ts';
-import { SECOND, SYSTEM_AUTHORITIES, type Cancel, type ConnectOptions } from '../../../../sim/env.ts';
+import { SECOND, SYSTEM_AUTHORITIES, type Cancel } from '../../../../sim/env.ts';
 import { createHttpClient } from '../../../../sim/net/http-client.ts';
+import type { HttpClientOptions } from '../../../../sim/net/http.ts';
 import { lookUpName } from '../../../../sim/net/resolver.ts';
 import { resolveHost } from '../../../../unix/commands/find-host.ts';
 import { resolverOf } from '../../../../unix/commands/name-lookup.ts';
@@ -33,7 +34,7 @@ export function httpClientCalls(process: NodeProcess): HttpClientCalls {
   };
   process.onExit(() => [...open.keys()].forEach(close));
 
-  function start(handle: number, request: OutgoingRequest, options: ConnectOptions): void {
+  function start(handle: number, request: OutgoingRequest, options: HttpClientOptions): void {
     if (open.size >= MAX_OPEN_REQUESTS) return process.emit(handle, { type: 'error', error: TOO_MANY });
     close(handle);
     open.set(handle, () => {});
@@ -69,7 +70,7 @@ function send(
   { env }: Task,
   ip: string,
   { host, port, method, path, headers, body }: OutgoingRequest,
-  options: ConnectOptions,
+  options: HttpClientOptions,
   report: (event: ResponseEvent) => void,
 ): Cancel {
   const remote = `${ip}:${port}`;
@@ -89,12 +90,13 @@ function send(
   return () => client.close();
 }
 
-function connectOptions(task: Task, { host, tls, connectTimeoutSeconds }: OutgoingRequest): ConnectOptions {
-  const plain = { protocol: 'pod', connectTimeout: connectTimeoutSeconds * SECOND } as const;
+function connectOptions(task: Task, { host, tls, connectTimeoutSeconds }: OutgoingRequest): HttpClientOptions {
+  const plain = { protocol: 'pod', scheme: 'http', connectTimeout: connectTimeoutSeconds * SECOND } as const;
   if (tls === null) return plain;
   const { cert, key, ca, servername = host, verifies } = tls;
   return {
     ...plain,
+    scheme: 'https',
     serverName: servername,
     openssl: true,
     authorities: verifies ? (ca ?? defaultAuthorities(task)) : undefined,

@@ -213,5 +213,10 @@ class Server {
 function tlsOptions(tls: TlsSettings | null): HttpServerOptions {
   if (tls?.cert === undefined) return { protocol: 'pod' };
   const credentials = { certificate: tls.cert, key: tls.key ?? tls.cert };
-  return { protocol: 'pod', credentials, clientAuthorities: tls.verifies ? (tls.ca ?? '') : undefined };
+  return {
+    protocol: 'pod',
+    credentials,
+    plainHttp: 'close',
+    clientAuthorities: tls.verifies ? (tls.ca ?? '') : undefined,
+  };
 }
