@@ -86,7 +86,7 @@ const STATEMENTS: Statements = {
   },
   SELECT: (statement) => {
     const [name, database] = statement.cursor.nameAfter('FROM');
-    const own = name === undefined ? undefined : systemTable(statement.store, statement.session, name, database);
+    const own = name === undefined ? undefined : systemTable(statement, name, database);
     if (own === undefined) statement.use(database);
     const table = own ?? (name === undefined ? undefined : statement.tableOf(name));
     const answer = select(statement.cursor, table, statement.scope(table));
