@@ -26,6 +26,13 @@ const MACHINE_TOOLS = `apt apt-cache apt-get apt-mark conntrack containerd ctr d
 /** Machines lack these. */
 const LAPTOP_TOOLS = 'ab cloud docker fault htpasswd kind minikube visit';
 
+/** An image with one of these database clients has its other tools too. */
+const DATABASE_TOOLS = {
+  psql: 'createuser dropuser initdb pg_basebackup pg_config pg_ctl pg_dumpall pg_restore pgbench reindexdb vacuumdb',
+  mysql: 'mariadb-check mariadb-import mariadb-tzinfo-to-sql mysql_tzinfo_to_sql mysql_upgrade mysqlcheck mysqlimport',
+  mongosh: 'mongodump mongoexport mongoimport mongorestore mongostat',
+};
+
 const WAYS_OUT: readonly (readonly [names: string, advice: string])[] = [
   ['arp bridge route', 'Use ip instead.'],
   ['bg disown', 'End a command with & to run it in the background.'],
@@ -73,9 +80,9 @@ const nameOf = (word: string): string => word.replace(/^(?:\/usr)?\/s?bin\//, ''
 export function missingInImage(commands: CommandTable, word: string): string | undefined {
   const name = nameOf(word);
   const system = 'apt' in commands ? DEBIAN : 'vi' in commands ? BUSYBOX : undefined;
-  return system !== undefined && !(name in commands) && isIn(name, EVERY_LINUX, system)
-    ? notSimulated(name)
-    : undefined;
+  if (system === undefined || name in commands) return undefined;
+  const tools = Object.entries(DATABASE_TOOLS).flatMap(([client, names]) => (client in commands ? names : []));
+  return isIn(name, EVERY_LINUX, system, ...tools) ? notSimulated(name) : undefined;
 }
 
 /** For a package that Kubarium installs without files. */

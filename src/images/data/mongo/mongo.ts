@@ -1,36 +1,46 @@
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
-import type { Task } from '../../../unix/task.ts';
+import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
 import { bitnami, entrypoint } from '../../common/server.ts';
 import { leaveRoot, ownedDirectory } from '../../common/start-up.ts';
-import { mongod } from './server.ts';
-import { runInitFiles, setting } from '../sql/server.ts';
+import { initializing, mongod } from './server.ts';
+import { runInitFiles } from '../init-files.ts';
+import { setting } from '../sql/server.ts';
 import { command, mongosh, runFile } from './shell.ts';
 
 const DATA = ['/data/configdb', '/data/db'];
 
-/** Scripts run once, when the new server answers. */
+/** Scripts run once, when the new server answers. One that fails stops the server, and the container exits with its code. */
+const start: Command = async (task) => {
+  let failure: number | undefined;
+  const code = await entrypoint('mongod', async () => {
+    if (!(await leaveRoot(task, 'mongo', 'mongodb', DATA))) return 1;
+    if (task.fs.kind('/data/db/journal') !== undefined || task.argv.includes('--replSet')) return undefined;
+    task.env.spawn(async () => {
+      failure = await initialize(task);
+      if (failure !== undefined) task.signal('TERM');
+    });
+    return undefined;
+  })(task);
+  return failure ?? code;
+};
+
 async function initialize(task: Task): Promise<number | undefined> {
-  if (!(await leaveRoot(task, 'mongo', 'mongodb', DATA))) return 1;
-  if (task.fs.kind('/data/db/journal') !== undefined || task.argv.includes('--replSet')) return undefined;
-  const user = setting(task, 'MONGO_INITDB_ROOT_USERNAME');
-  const headers: Readonly<Record<string, string>> =
-    user === '' ? {} : { user, password: setting(task, 'MONGO_INITDB_ROOT_PASSWORD') };
-  const session = {
-    host: '127.0.0.1',
-    port: '27017',
-    headers,
-    database: setting(task, 'MONGO_INITDB_DATABASE') || 'test',
-  };
-  task.env.spawn(async () => {
-    while ((await reach(task, session.host, session.port)) !== undefined) await task.sleep(SECOND / 10);
-    const announce = (file: string): Promise<void> =>
-      task.print(`\n/usr/local/bin/docker-entrypoint.sh: running ${file}\n`);
-    await runInitFiles(task, announce, (text) => runFile(task, session, text), 27017, '.js');
+  const database = setting(task, 'MONGO_INITDB_DATABASE') || 'test';
+  const session = { host: '127.0.0.1', port: '27017', headers: {}, database };
+  while ((await reach(task, session.host, session.port)) !== undefined) await task.sleep(SECOND / 10);
+  initializing.add(task);
+  const failure = await runInitFiles(task, {
+    extension: '.js',
+    run: (text) => runFile(task, session, text),
+    log: (line) => task.print(`\n${line}\n`),
+    prelude: 'mongo=(mongosh --quiet); export MONGO_INITDB_DATABASE=${MONGO_INITDB_DATABASE:-test}',
+    alwaysSources: true,
   });
-  return undefined;
+  initializing.delete(task);
+  return failure;
 }
 
 /** Bitnami's image forms its replica set by itself: the primary begins, and the others add themselves to it. */
@@ -76,7 +86,7 @@ export const content: ImageContent = {
       },
       replicaSetOf,
     ),
-    'docker-entrypoint.sh': entrypoint('mongod', initialize),
+    'docker-entrypoint.sh': start,
     mongo: mongosh,
     mongod,
     mongosh,

@@ -145,6 +145,9 @@ function identified(task: Task, operation: Operation): Operation {
 /** The accounts besides the root user's. */
 const USERS = { database: 'admin', collection: 'system.users' };
 
+/** Servers whose init files are running. Until they finish, clients inside the Pod need no login. */
+export const initializing = new WeakSet<Task>();
+
 export const mongod: Command = async (task) => {
   if (/^--?version$/.test(task.argv[1] ?? '')) {
     await task.print(
@@ -256,7 +259,8 @@ export const mongod: Command = async (task) => {
       if (!(error instanceof MongoError)) throw error;
       return reply({ error: error.message });
     }
-    if (accounts.user !== '' && headers['user'] === undefined)
+    const isInitScript = initializing.has(task) && exchange.peer.startsWith('127.0.0.1:');
+    if (accounts.user !== '' && headers['user'] === undefined && !isInitScript)
       return reply({ error: `Command ${operation.name} requires authentication` });
     try {
       if (replicaSet?.isPrimary === false && /^(?:create|insert|update|delete|drop)/.test(operation.name))

@@ -167,7 +167,8 @@ async function readProperties(task: Task, session: Session, choices: readonly st
   return 0;
 }
 
-async function run(task: Task, session: Session, text: string): Promise<number> {
+/** `unknownCode` is the exit code for a command that the model doesn't understand. */
+async function run(task: Task, session: Session, text: string, unknownCode = 1): Promise<number> {
   const line = text
     .trim()
     .replace(/;$/, '')
@@ -182,7 +183,7 @@ async function run(task: Task, session: Session, text: string): Promise<number> 
     return 0;
   }
   const [, other, rest = ''] = /^db\.getSiblingDB\(["']([\w-]+)["']\)\.([\s\S]+)$/.exec(line) ?? [];
-  if (other !== undefined) return run(task, { ...session, database: other }, `db.${rest}`);
+  if (other !== undefined) return run(task, { ...session, database: other }, `db.${rest}`, unknownCode);
   const [, user, password = ''] = /^db\.auth\(["'](.*?)["'],\s*["'](.*)["']\)$/.exec(line) ?? [];
   if (user !== undefined) {
     session.headers = { user, password };
@@ -208,12 +209,12 @@ async function run(task: Task, session: Session, text: string): Promise<number> 
     await task.printError(
       `SyntaxError: this shell understands only simple commands such as db.users.find({name: 'Ann'})\n`,
     );
-    return 1;
+    return unknownCode;
   }
   const reply = await command(task, session, operation);
   if (!('value' in reply)) {
     await task.printError(`${'lost' in reply ? reply.lost : `MongoServerError: ${reply.error}`}\n`);
-    return 1;
+    return 'error' in reply && reply.error.startsWith('Kubarium') ? unknownCode : 1;
   }
   const { value } = reply;
   const shown =
@@ -226,15 +227,22 @@ const countOf = (text: string, brackets: RegExp): number => text.match(brackets)
 /** A command may have several lines. */
 const isOpen = (text: string): boolean => countOf(text, /[({[]/g) > countOf(text, /[)}\]]/g);
 
-/** Runs the commands of a file. */
-export async function runFile(task: Task, session: Session, text: string): Promise<void> {
+const SKIPPED = -1;
+
+/** Runs the commands of a file until the server rejects one. Returns the exit code. */
+export async function runFile(task: Task, session: Session, text: string): Promise<number> {
   let pending = '';
+  let hasSkipped = false;
   for (const line of text.split('\n')) {
     pending += `${line.replace(/^\s*\/\/.*/, '')}\n`;
     if (isOpen(pending)) continue;
-    await run(task, session, pending);
+    const code = await run(task, session, pending, SKIPPED);
+    hasSkipped ||= code === SKIPPED;
+    // A command may fail only because we have skipped an earlier one.
+    if (code !== 0 && !hasSkipped) return code;
     pending = '';
   }
+  return 0;
 }
 
 const MONGOSH = '2.5.9';

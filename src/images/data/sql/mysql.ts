@@ -5,6 +5,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
 import { leaveRoot, ownedDirectory, RUN_LINK } from '../../common/start-up.ts';
+import { runInitFiles, withTemporaryServer } from '../init-files.ts';
 import { admits } from './accounts.ts';
 import type { Refusal } from './client.ts';
 import { SqlError } from './cursor.ts';
@@ -12,7 +13,7 @@ import { mysqlClient, mysqladmin, mysqldumpClient } from './mysql-client.ts';
 import { dataErrors, socketErrors, tempFileErrors } from './mysql-start-up.ts';
 import { Replication } from './replication.ts';
 import { statementsOf } from './script.ts';
-import { runInitFiles, setting, SqlServer } from './server.ts';
+import { setting, SqlServer } from './server.ts';
 import type { Result } from './store.ts';
 
 /** The differences between MySQL and MariaDB. */
@@ -231,20 +232,8 @@ const prepare =
       return 1;
     }
     try {
-      await runInitFiles(
-        task,
-        (file) => log(`/usr/local/bin/docker-entrypoint.sh: running ${file}`),
-        async (script) => {
-          let used = database;
-          const connection = server.connect();
-          for (const sql of statementsOf(script)) {
-            const next = /^use\s+`?([\w-]+)`?$/i.exec(sql)?.[1];
-            if (next === undefined) await server.run('root', used, sql, connection);
-            else used = next;
-          }
-        },
-        3306,
-      );
+      const failure = await initialize(task, server, { flavour, password, database, log });
+      if (failure !== undefined) return failure;
     } catch (error) {
       if (!(error instanceof SqlError)) throw error;
       const { code, text } = describe(error);
@@ -254,6 +243,40 @@ const prepare =
     await log(`${flavour === MYSQL ? 'MySQL' : 'MariaDB'} init process done. Ready for start up.`);
     return undefined;
   };
+
+interface NewDatabase {
+  readonly flavour: Flavour;
+  readonly password: string;
+  readonly database: string;
+  readonly log: (text: string) => Promise<void>;
+}
+
+function initialize(
+  task: Task,
+  server: SqlServer,
+  { flavour, password, database, log }: NewDatabase,
+): Promise<number | undefined> {
+  for (const prefix of flavour.prefixes)
+    task.vars.set(`${prefix}_ROOT_PASSWORD`, password).set(`${prefix}_DATABASE`, database);
+  const run = async (script: string): Promise<void> => {
+    let used = database;
+    const connection = server.connect();
+    for (const sql of statementsOf(script)) {
+      const next = /^use\s+`?([\w-]+)`?$/i.exec(sql)?.[1];
+      if (next === undefined) await server.run('root', used, sql, connection);
+      else used = next;
+    }
+  };
+  const client = `${flavour === MYSQL ? 'mysql' : 'mariadb'} -uroot \${MYSQL_ROOT_PASSWORD:+"-p$MYSQL_ROOT_PASSWORD"} $MYSQL_DATABASE`;
+  const prelude = `docker_process_sql() { ${client} "$@"; }; mysql=(docker_process_sql); mysql_note() { echo "$@"; }`;
+  const steps = { extension: '.sql', run, log, prelude };
+  return withTemporaryServer(
+    task,
+    3306,
+    (exchange) => server.answer(exchange),
+    () => runInitFiles(task, steps),
+  );
+}
 
 function quote(text: string): string {
   return `'${text.replace(/[\\']/g, '\\$&')}'`;

@@ -14,12 +14,13 @@ import {
   ownedDirectory,
   RUN_LINK,
 } from '../../common/start-up.ts';
+import { runInitFiles, withTemporaryServer } from '../init-files.ts';
 import type { Refusal } from './client.ts';
 import { SqlError } from './cursor.ts';
 import { withoutCopies } from './dump.ts';
 import { changeDatabases, databaseOf, pgDumpClient, pgIsReady, psql, typeName } from './psql.ts';
 import { statementsOf } from './script.ts';
-import { runInitFiles, setting, SqlServer } from './server.ts';
+import { setting, SqlServer } from './server.ts';
 
 const NO_PASSWORD = `Error: Database is uninitialized and superuser password is not specified.
        You must specify POSTGRES_PASSWORD to a non-empty value for the
@@ -208,12 +209,8 @@ async function prepare(task: Task): Promise<number | undefined> {
   for (const name of new Set(['postgres', 'template0', 'template1', database]))
     await server.run(user, '', `CREATE DATABASE "${name}"`);
   try {
-    await runInitFiles(
-      task,
-      (file) => task.print(`/usr/local/bin/docker-entrypoint.sh: running ${file}\n`),
-      (script) => runScript(task, server, user, database, script),
-      5432,
-    );
+    const failure = await initialize(task, server, { user, password, database });
+    if (failure !== undefined) return failure;
   } catch (error) {
     if (!(error instanceof SqlError)) throw error;
     await task.printError(`psql: ERROR:  ${TEXTS[error.problem](error.subject, error.detail)}\n`);
@@ -221,6 +218,31 @@ async function prepare(task: Task): Promise<number | undefined> {
   }
   await task.print('\nPostgreSQL init process complete; ready for start up.\n\n');
   return undefined;
+}
+
+const PRELUDE =
+  'docker_process_sql() { psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" "$@"; }; psql=(docker_process_sql)';
+
+function initialize(
+  task: Task,
+  server: SqlServer,
+  { user, password, database }: Record<'user' | 'password' | 'database', string>,
+): Promise<number | undefined> {
+  task.vars.set('POSTGRES_USER', user).set('POSTGRES_PASSWORD', password).set('POSTGRES_DB', database);
+  // The real entrypoint has switched to this user, while the model remains root.
+  if (!task.vars.has('PGUSER')) task.vars.set('PGUSER', 'postgres');
+  const steps = {
+    extension: '.sql',
+    run: (script: string) => runScript(task, server, user, database, script),
+    log: (line: string) => task.print(`${line}\n`),
+    prelude: PRELUDE,
+  };
+  return withTemporaryServer(
+    task,
+    5432,
+    (exchange) => server.answer(exchange),
+    () => runInitFiles(task, steps),
+  );
 }
 
 /** Runs an init script as psql does. */

@@ -1,9 +1,6 @@
 import { LimitError } from '../../../lib/limits.ts';
-import { SECOND } from '../../../sim/env.ts';
 import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
-import { runChild } from '../../../unix/commands/run-child.ts';
 import type { Task } from '../../../unix/task.ts';
-import { reach } from '../../common/client.ts';
 import { sync } from '../../common/server.ts';
 import { printWarnings, type Link, type Refusal } from './client.ts';
 import { Connection, type Entry } from './connection.ts';
@@ -169,33 +166,6 @@ export class SqlServer {
       if (!(failure instanceof SqlError)) throw failure;
       reply({ error: this.#settings.describe(failure, body) });
     }
-  }
-}
-
-/** Runs the files that the pod mounts for a new database. Shell scripts run when the server answers, because they ask it. */
-export async function runInitFiles(
-  task: Task,
-  announce: (file: string) => Promise<void>,
-  run: (script: string) => Promise<void>,
-  port: number,
-  end = '.sql',
-): Promise<void> {
-  const folder = '/docker-entrypoint-initdb.d';
-  if (task.fs.kind(folder) !== 'directory') return;
-  const names = task.fs.list(folder);
-  const scripts = names.filter((name) => name.endsWith('.sh'));
-  if (scripts.length > 0)
-    task.env.spawn(async () => {
-      while ((await reach(task, '127.0.0.1', port)) !== undefined) await task.sleep(SECOND / 10);
-      for (const name of scripts) {
-        await announce(`${folder}/${name}`);
-        await runChild(task, ['bash', `${folder}/${name}`]);
-      }
-    });
-  for (const name of names) {
-    if (!name.endsWith(end)) continue;
-    await announce(`${folder}/${name}`);
-    await run(task.fs.read(`${folder}/${name}`));
   }
 }
 
