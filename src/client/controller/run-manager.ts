@@ -5,6 +5,7 @@ import type { Flags } from '../../lib/flags.ts';
 import { uuidText } from '../../lib/uuid.ts';
 import type { Env, Micros } from '../../sim/env.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
+import type { Exchange } from '../../sim/net/http.ts';
 import { electionOf, healthAddressOf, limitsOf } from '../command-line/leader-flags.ts';
 import { reportIgnored } from '../command-line/settings.ts';
 import { hasServiceAccount, inClusterConnection } from '../component-client.ts';
@@ -122,11 +123,12 @@ function createClients(
 function serveHealth(env: Env, flags: Flags, port: number): void {
   const address = healthAddressOf(flags, port);
   logText(env, 'I', 'secure_serving.go:211', `Serving securely on ${address}`);
-  serveHttp(env, address, (exchange) => {
+  const answer = (exchange: Exchange): void => {
     const path = exchange.request.path.split('?')[0] ?? '';
     if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(200, 'ok');
     else exchange.respond(...unservedPath(imageRelease(env), path, '404 page not found'));
-  });
+  };
+  serveHttp(env, address, answer, { tlsOnly: true });
 }
 
 function uuid(env: Env): string {

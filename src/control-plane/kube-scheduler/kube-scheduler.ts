@@ -18,6 +18,7 @@ import { createInformers } from '../../client/informers.ts';
 import { runLeaderElection } from '../../client/leader-election.ts';
 import type { Env } from '../../sim/env.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
+import type { Exchange } from '../../sim/net/http.ts';
 import { DEFAULT_PROFILE, ProfileError, type Profile } from './configuration/profile.ts';
 import { createScheduler } from './scheduler.ts';
 
@@ -93,10 +94,11 @@ function serveHealth(env: Env, address: string, informers: Informers): void {
   let isSynced = false;
   informers.whenSynced(() => (isSynced = true));
   logText(env, 'I', 'secure_serving.go:211', `Serving securely on ${address}`);
-  serveHttp(env, address, (exchange) => {
+  const answer = (exchange: Exchange): void => {
     const path = exchange.request.path.split('?')[0];
     if (path === '/readyz' && !isSynced) exchange.respond(500, NOT_SYNCED);
     else if (path === '/healthz' || path === '/livez' || path === '/readyz') exchange.respond(200, 'ok');
     else exchange.respond(...unservedPath(imageRelease(env), exchange.request.path));
-  });
+  };
+  serveHttp(env, address, answer, { tlsOnly: true });
 }

@@ -34,12 +34,15 @@ export function accessToService(service: Service): Change[] {
 /** These refuse the visitors, treat them as one client, need another program, or hide an outage behind an error page. */
 const IGNORED =
   /^nginx\.ingress\.kubernetes\.io\/(auth-.*|limit-.*|.*-source-range|.*-snippet|upstream-hash-by|default-backend|custom-headers|custom-http-errors)$/;
+const ANY_SCHEME = 'nginx.ingress.kubernetes.io/kubarium-any-scheme';
 const OLD_CLASS = 'kubernetes.io/ingress.class';
 
 export function accessToIngress({ metadata, spec }: Ingress): Change {
   const ignored = Object.keys(metadata.annotations ?? {}).filter((key) => IGNORED.test(key));
-  const annotations = Object.fromEntries([OLD_CLASS, ...ignored].map((key) => [key, null]));
   const wanted = spec.ingressClassName ?? metadata.annotations?.[OLD_CLASS] ?? 'nginx';
+  const removed = Object.fromEntries([OLD_CLASS, ...ignored].map((key) => [key, null]));
+  // Other controllers have their own ways to choose TLS for a backend.
+  const annotations = wanted === 'nginx' ? removed : { ...removed, [ANY_SCHEME]: 'true' };
   const instead = wanted === 'nginx' ? '' : `, overriding its class ${wanted}`;
   const without = ignored.length === 0 ? '' : ` It ignores ${listed(ignored.map((key) => key.replace(/.*\//, '')))}.`;
   return {

@@ -82,6 +82,7 @@ function begin(
     text: takesText = false,
     credentials,
     anyScheme = protocol !== 'pod',
+    tlsOnly = credentials !== undefined,
     plainHttp = rejectPlainHttp,
   }: HttpServerOptions,
   count: (change: number) => void,
@@ -115,7 +116,7 @@ function begin(
     const { [SCHEME_HEADER]: asked, ...others } = headers;
     headers = others;
     if (asked === 'https' && credentials === undefined && !anyScheme) serve = rejectTls;
-    if (asked === 'http' && credentials !== undefined) {
+    if (asked === 'http' && tlsOnly) {
       if (plainHttp === 'close') {
         finish();
         return connection.close();

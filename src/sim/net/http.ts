@@ -113,6 +113,8 @@ export interface HttpServerOptions extends Pick<ListenHandlers, 'credentials' | 
   readonly text?: boolean;
   /** The real program might serve TLS although this model has no certificate, so clients may use either scheme. */
   readonly anyScheme?: boolean;
+  /** The real program serves only TLS although this model has no certificate. */
+  readonly tlsOnly?: boolean;
   /** What a TLS server does with a plain HTTP request. Default: it responds with 400, as Go's servers do. */
   readonly plainHttp?: Handle | 'close';
   /** Called if the address cannot be bound. */

@@ -72,6 +72,8 @@ export function backendProtocolOf(settings: Settings): string {
 /** What the controller speaks to a backend. Undefined: either, because the model has neither FastCGI nor TLS passthrough. */
 export function backendSchemeOf(settings: Settings, clientIsSecure: boolean): Scheme | undefined {
   const protocol = backendProtocolOf(settings);
+  // Drills set this on the Ingresses of other controllers.
+  if (isOn(settings, 'kubarium-any-scheme')) return undefined;
   if (protocol === 'FCGI' || (clientIsSecure && isOn(settings, 'ssl-passthrough'))) return undefined;
   return schemeOf({ secure: protocol === 'AUTO_HTTP' ? clientIsSecure : protocol.endsWith('S') });
 }

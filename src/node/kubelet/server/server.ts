@@ -20,7 +20,7 @@ export function serveKubelet(kubelet: Kubelet, workers: PodWorkers): void {
   serveHttp(env, `127.0.0.1:${Ports.kubeletHealthz}`, (exchange) => health(kubelet, exchange), { protocol: 'kubelet' });
   const access = new Access(kubelet);
   const guarded = (exchange: Exchange): void => access.guard(exchange, () => route(kubelet, workers, exchange));
-  serveHttp(env, `0.0.0.0:${Ports.kubelet}`, guarded, { protocol: 'kubelet' });
+  serveHttp(env, `0.0.0.0:${Ports.kubelet}`, guarded, { protocol: 'kubelet', tlsOnly: true });
 }
 
 function health(kubelet: Kubelet, exchange: Exchange): void {
