@@ -28,7 +28,7 @@ export function readAnyFile(task: Task, path: string): string {
 
 /** Files that every Linux machine has, so "No such file or directory" would mislead. */
 const OTHER_FILES =
-  /^\/proc\/(?:cgroups|cmdline|devices|diskstats|filesystems|interrupts|modules|mounts|partitions|stat|vmstat|net\/(?:arp|dev|fib_trie|netstat|route|snmp|sockstat|tcp6?|udp6?|unix)|pressure\/(?:cpu|io|memory))$/;
+  /^\/proc\/(?:cgroups|cmdline|devices|diskstats|filesystems|interrupts|modules|mounts|partitions|stat|vmstat|net\/(?:arp|dev|fib_trie|netstat|route|snmp|sockstat|tcp6?|udp6?|unix)|pressure\/(?:cpu|io|memory)|(?:self|1)\/(?:io|limits|maps|mountinfo|mounts|oom_score|oom_score_adj|stat|statm))$/;
 
 /** Parameters that describe the system, as `uname` does. */
 export const IDENTITY: Readonly<Record<string, (task: Task) => string>> = {

@@ -24,7 +24,7 @@ it.each([
   ],
   ['sysctl -n kernel.ostype', 'Linux\n', ''],
   ['u=/proc/sys/kernel/random/uuid; cat $u $u | uniq | grep -c -- -4...-8', '2\n', ''],
-  ['cat /proc/sys/kernel/sem /proc/net/tcp 2>&1 | grep -c "Kubarium does not simulate"', '2\n', ''],
+  ['cat /proc/sys/kernel/sem /proc/net/tcp /proc/self/limits 2>&1 | grep -c "Kubarium does not simulate"', '3\n', ''],
   ['sysctl kernel.sem', '', 'sysctl: Kubarium does not simulate the parameter kernel.sem\n'],
   [
     'sysctl -q net.ipv4.conf.eth0.proxy_arp=1; sysctl -n net.ipv4.conf.eth0.proxy_arp',

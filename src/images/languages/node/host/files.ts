@@ -2,6 +2,7 @@
 import { MAX_TEXT_LENGTH } from '../../../../lib/limits.ts';
 import { MILLISECOND } from '../../../../sim/env.ts';
 import { FileError, NO_SUCH_FILE, type FileSystem } from '../../../../unix/file-system.ts';
+import { readAnyFile, virtualFile } from '../../../../unix/virtual-files.ts';
 import type { FileCalls, FileFacts } from '../protocol.ts';
 import { GuestError, type NodeProcess } from './process.ts';
 
@@ -114,8 +115,9 @@ export function fileCalls(process: NodeProcess): FileCalls {
         demand(fs.status(to).kind === 'directory', NOT_DIRECTORY);
         task.cwd = to;
       }),
-    fileKind: (path) => at('stat', path, (file) => fs.kind(file)),
-    readFile: (path) => at('open', path, (file) => (file === '/dev/null' ? '' : fs.read(file))),
+    fileKind: (path) =>
+      at('stat', path, (file) => fs.kind(file) ?? (virtualFile(task, file) === undefined ? undefined : 'file')),
+    readFile: (path) => at('open', path, (file) => readAnyFile(task, file)),
     writeFile: (path, text, flag) => at('open', path, (file) => write(process, file, String(text), flag)),
     stat: (path, syscall) => at(syscall, path, (file) => measured(process, file, syscall !== 'lstat')),
     readdir: (path) => at('scandir', path, (folder) => fs.list(folder)),
