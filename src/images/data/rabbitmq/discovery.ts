@@ -13,6 +13,7 @@ import { nodeOf } from './node.ts';
 export type Log = (text: string, level?: 'info' | 'error') => Promise<void>;
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+const EXTRA_FILES = '/etc/rabbitmq/conf.d';
 const TRIES = 10;
 
 /** Joins a peer if the configuration names a way to find one. Returns false if the node fails to boot. */
@@ -50,12 +51,16 @@ export async function discover(task: Task, broker: Broker, version: string, log:
 /** The settings below `cluster_formation`. */
 function formationSettings({ fs, vars }: Task): ReadonlyMap<string, string> {
   const file = `${(vars.get('RABBITMQ_CONFIG_FILE') ?? '/etc/rabbitmq/rabbitmq').replace(/\.conf$/, '')}.conf`;
-  const text = fs.kind(file) === 'file' ? fs.read(file) : '';
+  const names = fs.kind(EXTRA_FILES) === 'directory' ? fs.list(EXTRA_FILES) : [];
+  const text = [file, ...names.map((name) => `${EXTRA_FILES}/${name}`)]
+    .filter((path) => path.endsWith('.conf') && fs.kind(path) === 'file')
+    .map((path) => fs.read(path))
+    .join('\n');
   const lines = text.matchAll(/^\s*cluster_formation\.([\w.]+)\s*=\s*(\S+)/gm);
   return new Map([...lines].map(([, name = '', value = '']) => [name, value]));
 }
 
-/** The nodes at the ready addresses of the broker's Service. Undefined: the API never returned them. */
+/** The nodes at the addresses of the broker's Service, ready or not. Undefined: the API never returned them. */
 async function nodesOfService(
   task: Task,
   settings: ReadonlyMap<string, string>,
@@ -72,8 +77,11 @@ async function nodesOfService(
         const { subsets = [] } = await task.wait(
           client.get(Endpoints, setting('service_name') ?? 'rabbitmq', namespace),
         );
-        const ready = subsets.flatMap(({ addresses = [] }) => addresses);
-        return sortBy(ready, ({ hostname, ip }) => hostname ?? ip).map(({ hostname, ip }) => {
+        const all = subsets.flatMap(({ addresses = [], notReadyAddresses = [] }) => [
+          ...addresses,
+          ...notReadyAddresses,
+        ]);
+        return sortBy(all, ({ hostname, ip }) => hostname ?? ip).map(({ hostname, ip }) => {
           if (ip === env.ip) return nodeOf(task);
           const host = setting('address_type') === 'hostname' ? (hostname ?? ip) : ip;
           return `rabbit@${host}${host === ip ? '' : (setting('hostname_suffix') ?? '')}`;
