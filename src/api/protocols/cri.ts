@@ -239,7 +239,7 @@ export interface Image {
   /** The user of the image's processes, if it is not root: a number or a name. */
   readonly uid?: number;
   readonly username?: string;
-  /** Kubarium's own field: a stand-in runs as root only because the real image's user is unknown. */
+  /** Kubarium's own field: the image runs as root only because the real image's user is unknown. */
   readonly userIsGuessed?: true;
   /** The image's configuration for values that the pod leaves out. */
   readonly pinned?: boolean;

@@ -6,7 +6,7 @@ import { podText, uidOf } from './format.ts';
 import { findContainer } from './runtime-status.ts';
 
 const GUESSED_USER =
-  "Kubarium doesn't know the user of this stand-in's real image, which may not be root. Set runAsUser to start it.";
+  "Kubarium doesn't know the real image's user, which may not be root. Set runAsUser to start the container.";
 
 /** The user and rights of a container's processes. The container's fields win over the pod's. Throws ConfigError. */
 export async function securityContextOf(

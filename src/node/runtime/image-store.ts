@@ -242,11 +242,17 @@ function imagesOf(catalogue: ImageCatalogue, records: readonly ImageRecord[]): r
   }));
 }
 
+/** Docker's official images apart from Elastic's, Kubernetes' test images, and the user's own. */
+function isKnownAsRoot({ config, origin, program, repository }: CatalogueEntry['family']): boolean {
+  if (config.entrypoint?.[0] === STAND_IN_ENTRYPOINT) return false;
+  return origin !== undefined || ['custom', 'scratch'].includes(program) || ROOT_IMAGES.test(repository);
+}
+
+const ROOT_IMAGES = /^docker\.io\/library\/(?!elasticsearch|kibana)|^registry\.k8s\.io\/(?:busybox|e2e-test-images)/;
+
 function userFields({ family }: CatalogueEntry): Pick<Image, 'uid' | 'username' | 'userIsGuessed'> {
   const { user } = family.config;
-  // A build that ends as a stand-in has another entrypoint, and its user is known from its Dockerfile.
-  const isGuessed = family.config.entrypoint?.[0] === STAND_IN_ENTRYPOINT;
-  if (user === undefined) return isGuessed ? { userIsGuessed: true } : {};
+  if (user === undefined) return isKnownAsRoot(family) ? {} : { userIsGuessed: true };
   return /^\d+$/.test(user) ? { uid: Number(user) } : { username: user };
 }
 

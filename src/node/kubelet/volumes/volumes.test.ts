@@ -143,8 +143,9 @@ describe('a security context', () => {
 
   it.each([
     ['zabbix/zabbix-agent', /"running"/],
-    ['zadam/trilium', /will run as root \(.*\)\. Kubarium doesn't know the user of this stand-in's real image/],
-  ])('does not guess the user of the stand-in for %s', async (image, state) => {
+    ['zadam/trilium', /will run as root \(.*\)\. Kubarium doesn't know the real image's user/],
+    ['prom/node-exporter', /Kubarium doesn't know the real image's user/],
+  ])('does not claim that the real %s runs as root', async (image, state) => {
     const sim = nodeOf([
       manifest('p', { containers: [{ name: 'c', image, securityContext: { runAsNonRoot: true } }] }),
     ]);
