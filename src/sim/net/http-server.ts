@@ -69,7 +69,8 @@ export function serveHttp(env: Env, address: Address, handle: Handle, options: H
 }
 
 const rejectTls: Handle = ({ respond }) => respond(400, '', { [SCHEME_HEADER]: 'http' });
-const rejectPlainHttp: Handle = ({ respond }) => respond(400, 'Client sent an HTTP request to an HTTPS server.\n');
+export const rejectPlainHttp: Handle = ({ respond }) =>
+  respond(400, 'Client sent an HTTP request to an HTTPS server.\n');
 
 function begin(
   env: Env,

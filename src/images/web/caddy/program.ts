@@ -2,6 +2,7 @@
 import { unescapeUrl } from '../../../lib/url.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import type { Exchange, HttpResponse } from '../../../sim/net/http.ts';
+import { rejectPlainHttp } from '../../../sim/net/http-server.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
@@ -176,7 +177,7 @@ const log = (task: Task, fields: Readonly<Record<string, unknown>>): Promise<voi
 
 async function open(task: Task, sites: readonly Site[]): Promise<number> {
   const turns = new Turns();
-  const ports = new Map(sites.map(({ port, secure }) => [port, { port, secure }]));
+  const ports = new Map(sites.map(({ port, secure }) => [port, { port, secure, plainHttp: rejectPlainHttp }]));
   const certificate = fakeCertificate(task.env, { name: 'Caddy Local Authority', host: 'localhost' });
   openPorts(task, [...ports.values()], certificate, async (exchange, { port }) => {
     const host = (exchange.request.headers['host'] ?? '').replace(/:\d+$/, '');

@@ -1,6 +1,6 @@
 import type { Credentials } from '../../../sim/env.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
-import type { Exchange, HttpServer } from '../../../sim/net/http.ts';
+import type { Exchange, HttpServer, HttpServerOptions } from '../../../sim/net/http.ts';
 import type { Task } from '../../../unix/task.ts';
 import { answerSafely } from '../../common/server.ts';
 import type { Certificates } from './cluster.ts';
@@ -8,6 +8,8 @@ import type { Certificates } from './cluster.ts';
 export interface ProxyPort {
   readonly port: number;
   readonly secure: boolean;
+  /** Default: a secure port closes the connection. */
+  readonly plainHttp?: HttpServerOptions['plainHttp'];
 }
 
 /** Opens the ports of a proxy. Returns a function that sets the certificates of its hosts. `fallback`: the one for other hosts. */
@@ -19,7 +21,8 @@ export function openPorts<Port extends ProxyPort>(
 ): (certificates: Certificates) => void {
   const secured: HttpServer[] = [];
   for (const each of ports) {
-    const server = openPort(task, each.port, each.secure ? fallback : undefined, (exchange) => serve(exchange, each));
+    const credentials = each.secure ? fallback : undefined;
+    const server = openPort(task, each.port, credentials, (exchange) => serve(exchange, each), each.plainHttp);
     if (each.secure) secured.push(server);
   }
   return (certificates) => {
@@ -33,11 +36,12 @@ export function openPort(
   port: number,
   credentials: Credentials | undefined,
   serve: (exchange: Exchange) => Promise<void>,
+  plainHttp: HttpServerOptions['plainHttp'] = 'close',
 ): HttpServer {
   const { env } = task;
   return serveHttp(env, `${env.ip}:${port}`, safely(task, serve), {
     protocol: 'pod',
-    plainHttp: 'close',
+    plainHttp,
     ...(credentials && { credentials }),
   });
 }

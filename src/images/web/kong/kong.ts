@@ -13,6 +13,7 @@ import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask, reach } from '../../common/client.ts';
 import { ignoredFields } from '../../common/ignored-fields.ts';
 import { openPorts } from '../ingress/ports.ts';
+import { errorPage } from '../nginx/pages.ts';
 import { Turns } from '../ingress/rules.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';
 import { entrypoint, untilSignalled } from '../../common/server.ts';
@@ -231,11 +232,12 @@ const start: Command = async (task) => {
     await task.print('Database is up-to-date\n');
     return 0;
   }
+  const plainHttp = ({ respond }: Exchange): void => respond(400, errorPage(497, 'kong').body);
   const ports = [
     ...portsOf(variable('PROXY_LISTEN', '0.0.0.0:8000, 0.0.0.0:8443 ssl'), 'proxy'),
     ...portsOf(variable('ADMIN_LISTEN', '127.0.0.1:8001, 127.0.0.1:8444 ssl'), 'admin'),
     ...portsOf(variable('STATUS_LISTEN', 'off'), 'status'),
-  ];
+  ].map((port) => ({ ...port, plainHttp }));
   const fallback = fakeCertificate(task.env, { name: 'localhost', host: 'localhost', organizations: ['Kong'] });
   const present = openPorts(task, ports, fallback, (exchange, { role, secure }) => kong.serve(exchange, role, secure));
   kong.present = ({ certificates = [] }) =>

@@ -10,7 +10,7 @@ import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
 import { html } from '../../apps/service.ts';
 import { certificatesOf, watchCluster, type Certificates, type Cluster } from '../ingress/cluster.ts';
-import { openPorts } from '../ingress/ports.ts';
+import { openPorts, safely } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';
 import { publish } from '../ingress/status.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';
@@ -140,7 +140,7 @@ class Traefik {
 
 function isFor({ entryPoints, tls }: Router, { name, tls: always }: EntryPoint, secure: boolean): boolean {
   const isListed = entryPoints === undefined ? name !== 'traefik' : entryPoints.includes(name);
-  return isListed && (secure ? tls || always : !tls);
+  return isListed && secure === (tls || always);
 }
 
 /** A line of Traefik's log, as each of its major versions writes it. */
@@ -172,11 +172,12 @@ const traefik: Command = async (task) => {
   const entryPoints = entryPointsOf(settings);
   const proxy = new Traefik(task, settings, entryPoints);
   const fallback = fakeCertificate(env, { name: 'TRAEFIK DEFAULT CERT', host: 'traefik.default' });
-  // An entry point speaks TLS if its own settings or its port say so.
+  // An entry point speaks TLS if its own settings or its port say so. It still accepts plain HTTP.
   const ports = entryPoints.map((entry) => ({
     entry,
     port: entry.port,
     secure: entry.tls || entry.name === 'websecure' || /443$/.test(String(entry.port)),
+    plainHttp: safely(task, (exchange) => proxy.serve(exchange, entry, false)),
   }));
   const present = openPorts(task, ports, fallback, (exchange, { entry, secure }) =>
     proxy.serve(exchange, entry, secure),
