@@ -24,20 +24,25 @@ export const storageKey = (key: string): string => storageName(`kubarium.${key}`
 
 /** Reads what the page kept in this browser. Storage may be missing or forbidden. */
 export function recall(key: string): string | undefined {
-  try {
-    return localStorage.getItem(storageKey(key)) ?? backup?.get(storageKey(key));
-  } catch {
-    // The caller then uses its default.
-    return undefined;
-  }
+  return withLocalStorage((storage) => storage.getItem(storageKey(key))) ?? backup?.get(storageKey(key));
 }
 
 /** Keeps a text in this browser. Without storage it lasts as long as the page. */
 export function remember(key: string, text: string): void {
+  backup?.set(storageKey(key), text);
   try {
     localStorage.setItem(storageKey(key), text);
-    backup?.set(storageKey(key), text);
   } catch {
-    // The page works without it.
+    // When localStorage is full, its older value would hide the backup's.
+    if (backup) withLocalStorage((storage) => storage.removeItem(storageKey(key)));
+  }
+}
+
+/** Undefined if the browser forbids localStorage. */
+export function withLocalStorage<T>(use: (storage: Storage) => T): T | undefined {
+  try {
+    return use(localStorage);
+  } catch {
+    return undefined;
   }
 }

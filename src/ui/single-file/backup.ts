@@ -1,6 +1,6 @@
 // Moodle clears localStorage at every login, so the single file keeps a copy of its entries in IndexedDB.
 import { openDB } from 'idb';
-import { setBackup, storageKey, storageName } from '../base/remembered.ts';
+import { setBackup, storageKey, storageName, withLocalStorage } from '../base/remembered.ts';
 
 const STORE = 'entries';
 
@@ -20,6 +20,7 @@ export async function startBackup(): Promise<void> {
     otherTabs.postMessage([key, text]);
     void database.put(STORE, text, key);
   };
-  for (const [key, text] of Object.entries<string>(localStorage)) if (key.startsWith(storageKey(''))) set(key, text);
+  const local = withLocalStorage((storage) => Object.entries<string>(storage)) ?? [];
+  for (const [key, text] of local) if (key.startsWith(storageKey(''))) set(key, text);
   setBackup({ get: (key) => entries.get(key), set });
 }
