@@ -14,6 +14,7 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
   await pauseRun(page);
   const { hear, phrases } = await listen(page);
   const worker = page.locator('[data-target="machine:worker-2"]');
+  await expect(page.getByRole('application')).toHaveAccessibleName('zoomable map');
 
   await test.step('the fault takes at most 12 keys, and previews are not facts', async () => {
     await press(page, 'F6', 'F6', 'F6');
@@ -63,6 +64,12 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
   await test.step('results and errors are spoken, and can be reviewed', async () => {
     await press(page, '`');
     await hear(/^textbox, Terminal input, Alt\+Up Arrow reviews/);
+    // Some screen readers echo only the text that a key inserts.
+    const field = page.getByRole('textbox', { name: 'Terminal input' });
+    await page.keyboard.type('k get');
+    await expect(field).toHaveValue('k get');
+    await press(page, 'Control+u');
+    await expect(field).toHaveValue('');
     await enter('k get no cp-1');
     await hear(/NAME, STATUS, ROLES, AGE, VERSION\. cp-1, Ready, control-plane/);
     await enter('k get po x');

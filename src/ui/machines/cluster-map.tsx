@@ -121,6 +121,7 @@ function ZoomedScene({ size, toolbar, ...scene }: ZoomedProps): ReactNode {
   return (
     <>
       <ReactFlow
+        aria-label="zoomable map"
         minZoom={1}
         maxZoom={Math.max(3, 500 / (card?.width ?? 500))}
         translateExtent={extent}

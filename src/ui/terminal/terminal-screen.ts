@@ -9,7 +9,7 @@ import { LineWidth } from './line-width.ts';
 import { createPastVeil } from './past-veil.ts';
 import { PastedLines } from './pasted-lines.ts';
 import { bare, colours, columns, dim, fontSize, spaced } from './screen-style.ts';
-import { announceEdit, TERMINAL_HELP, Transcript } from './transcript.ts';
+import { announceEdit, leaveToTextField, TERMINAL_HELP, Transcript } from './transcript.ts';
 import { TypeAhead } from './type-ahead.ts';
 import { createScreenWriter } from './screen-writer.ts';
 import {
@@ -72,7 +72,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const wantsEscape = (): boolean =>
     line.search !== undefined || (keys.isHolding && !run.terminals.readyEditors.has(session));
   terminal.attachCustomKeyEventHandler((event) => {
-    if (transcript.review(event)) return false;
+    if (transcript.review(event) || leaveToTextField(event, terminal.textarea)) return false;
     if (!deletesWord(event)) return event.key === 'Escape' ? wantsEscape() : isForTerminal(event);
     event.preventDefault();
     if (event.type === 'keydown') terminal.input(CTRL_W);

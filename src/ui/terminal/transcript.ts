@@ -11,6 +11,9 @@ const MAX_LINE_LENGTH = 4_000;
 /** Milliseconds. Most lines of a flood are dropped before they become elements. */
 const DRAW_DELAY = 300;
 const REVIEW_KEYS = ['ArrowUp', 'ArrowDown', 'PageUp', 'PageDown'];
+const EDITING_KEY = /^(Arrow|Backspace|Delete|End|Home|Tab)/;
+/** The `keyCode` of a key that an input method or a phone's keyboard handles. */
+const INPUT_METHOD_KEY = 229;
 
 /** A terminal for screen readers: a hidden log with a heading for each command, announcements, and keys that read the log. */
 export class Transcript {
@@ -96,7 +99,19 @@ export class Transcript {
   }
 }
 
-/** xterm's text field stays empty, so a screen reader echoes typed keys but can't see deletions, the history or the cursor. */
+/**
+ * Some screen readers echo the text that a key inserts, and xterm cancels most keys before they insert any. If it skips a character's
+ * keydown, it takes the character from the keypress, which it doesn't cancel. Returns true for such a keydown.
+ */
+export function leaveToTextField(event: KeyboardEvent, field: HTMLTextAreaElement | undefined): boolean {
+  if (event.type !== 'keydown' || event.isComposing || event.keyCode === INPUT_METHOD_KEY) return false;
+  if (event.key.length === 1 && !event.ctrlKey && !event.altKey && !event.metaKey) return true;
+  // The field doesn't follow edits, so its text would no longer match the line.
+  if (field && (event.ctrlKey || EDITING_KEY.test(event.key))) field.value = '';
+  return false;
+}
+
+/** xterm's text field has only the latest typing, so a screen reader can't see deletions, the history or the cursor. */
 export function announceEdit(key: string, before: LineState, after: LineState): void {
   if (!/^[\0-\x1f\x7f]/.test(key) && after.search === undefined) return;
   const spelled = (character = 'end of line'): string => (character === ' ' ? 'space' : character);
