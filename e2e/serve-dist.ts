@@ -21,7 +21,11 @@ export interface Served {
 }
 
 /** Serves the build as any other web server would: from a folder and without our headers. */
-export async function serveDist(folder: string, dist = process.env['DIST'] ?? 'dist'): Promise<Served> {
+export async function serveDist(
+  folder: string,
+  dist = process.env['DIST'] ?? 'dist',
+  headers: Readonly<Record<string, string>> = {},
+): Promise<Served> {
   const strays: string[] = [];
   let paused: RegExp | undefined;
   const server = createServer((request, response) => {
@@ -35,7 +39,9 @@ export async function serveDist(folder: string, dist = process.env['DIST'] ?? 'd
     const file = join(dist, normalize(`/${path.slice(folder.length)}`), path.endsWith('/') ? 'index.html' : '');
     void readFile(file).then(
       (content) =>
-        response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' }).end(content),
+        response
+          .writeHead(200, { ...headers, 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' })
+          .end(content),
       () => response.writeHead(404).end(),
     );
   });

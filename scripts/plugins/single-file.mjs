@@ -107,7 +107,7 @@ function headOf(dir, loader) {
 <div id="root"><div style="padding:30vh 1em 0;text-align:center;font:16px/1.4 sans-serif">
 <h1>Kubarium</h1>
 <progress aria-label="Loading Kubarium" value="0" max="${PARTS + 2}"></progress>
-<p role="status">This preview doesn't run JavaScript. Download the file and open it in a browser.</p>
+<p role="status">JavaScript isn't running here. If this is a preview, download the file and open it in a browser. If it is a graded activity, ask the course's administrator whether its Content Security Policy allows 'unsafe-inline' and blob: scripts.</p>
 </div></div>
 ${scripts.map((code) => `<script>${code}</script>`).join('\n')}
 <script type="application/json" id="${CONTENTS_ID}"></script>

@@ -3,6 +3,7 @@
 import { must } from '../../lib/assert.ts';
 import { CONTENTS_ID } from '../../lib/carried-contents.ts';
 import type { FileRuntime, PageFile } from '../base/single-file.ts';
+import { hostPolicyProblem } from './host-policy.ts';
 import { blobImporter, blobUrl, memoize, type Files } from './modules.ts';
 import { serveFiles, startWorker, workerClass } from './workers.ts';
 
@@ -83,7 +84,13 @@ async function startPage(loader: string): Promise<void> {
   status.textContent = 'Loading the cluster';
   let problem = 'This file is incomplete or damaged. Download it again.';
   try {
-    const parts = await receiveParts();
+    const [parts, blocked] = await Promise.all([receiveParts(), hostPolicyProblem()]);
+    if (blocked !== undefined) {
+      document.querySelector('progress')?.remove();
+      status.style.cssText = 'max-width:36em;margin:auto';
+      status.textContent = blocked;
+      return;
+    }
     const { files, entry, head } = await unpack(parts);
     const kubariumFile: PageFile = {
       ...createRuntime(files, loader),
@@ -92,7 +99,7 @@ async function startPage(loader: string): Promise<void> {
     };
     for (const part of parts) part.remove();
     Object.assign(globalThis, { kubariumFile });
-    problem = "Kubarium couldn't start here. Download the file and open it in a recent browser.";
+    problem = "Kubarium couldn't start here. Try a recent browser. A downloaded copy can't report a score to a course.";
     await kubariumFile.import(entry);
   } catch (error) {
     status.textContent = problem;
