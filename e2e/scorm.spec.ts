@@ -80,11 +80,21 @@ test("a package reports its student's score, resumes on another computer, and ke
   await expectScore(page, 50);
   const stored = await committed(page);
   expect(stored.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend' });
+  await expect(frame.getByRole('status').filter({ hasText: "You have 50%, but haven't handed in" })).toBeVisible();
+  await look(page, 'scorm-reminder');
+  await press(frame, 'Hand in…');
+  await expect(frame.getByRole('region', { name: 'Your score' })).toBeFocused();
+  await press(frame, 'Hand in 50%');
+  await expect(frame.getByRole('dialog')).toContainText('You handed in 50%');
+  expect((await committed(page)).core).toMatchObject({ lesson_status: 'completed' });
+  await press(frame, 'End session');
+  expect(await page.evaluate('API.isTerminated()')).toBe(true);
+  await page.keyboard.press('Escape');
   await press(frame, 'Enter or leave full screen');
   await expect(page.locator('iframe:fullscreen')).toBeAttached();
 
   frame = await launch(page, student('B'));
-  await expect(frame.getByRole('dialog')).toContainText('Your best score is 0%');
+  await expect(frame.getByRole('dialog')).toContainText('You have no points in this attempt');
   await press(frame, 'All homework');
   await expect(frame.getByRole('dialog').getByRole('listitem')).toHaveText([/Student B.*0 of 2/]);
   await page.keyboard.press('Escape');
@@ -149,7 +159,7 @@ test('an exam continues on another computer without storage, and reports its sco
   await press(frame, 'End exam');
   await press(frame.getByRole('dialog'), 'End exam');
   await expectScore(otherComputer, 25);
-  await expect(frame.getByRole('region', { name: 'Submission' })).toContainText('Your best score is 25%');
+  await expect(frame.getByRole('region', { name: 'Submission' })).toContainText('You handed in 25%');
   await look(otherComputer, 'scorm-review');
   await frame.locator('summary').click();
   const [lesson] = await Promise.all([
@@ -158,4 +168,20 @@ test('an exam continues on another computer without storage, and reports its sco
   ]);
   await expect(lesson.locator('section[aria-label="lesson"]')).toBeVisible();
   await otherComputer.close();
+});
+
+test("the file says what to ask for when the site's policy blocks it", async ({ page }) => {
+  const inline = "default-src 'self'; style-src 'unsafe-inline'; script-src 'unsafe-inline'";
+  for (const [header, policy, text] of [
+    ['Content-Security-Policy', `${inline}; worker-src blob:`, /blocks Kubarium's scripts\. Ask .* blob:/],
+    ['Content-Security-Policy', `${inline} blob:; worker-src 'self'`, /blocks Kubarium's workers\./],
+    ['Content-Security-Policy', "style-src 'self'", /blocks Kubarium's styles\./],
+    ['Content-Security-Policy', "script-src 'self'", /graded activity, ask the course's administrator/],
+    ['Content-Security-Policy-Report-Only', "default-src 'self'", /Menu/],
+  ] as const) {
+    server?.close();
+    server = await serveDist('/course/', undefined, { [header]: policy });
+    await page.goto(`${server.url}kubarium.html${BARE}`);
+    await expect(page.locator('#root')).toContainText(text);
+  }
 });

@@ -59,7 +59,7 @@ export function StartScreen({ exam, paper }: { readonly exam: Exam; readonly pap
         <p>
           You are taking this exam as <b translate="no">{[paper.name, paper.studentId].filter(Boolean).join(', ')}</b>.
           {isReported
-            ? ' The course gets your score only once you see it here, so reopen the exam if time runs out while it is closed.'
+            ? ' Your score is only sent to the course once you see it here, so reopen the exam if time runs out while it is closed.'
             : ' At the end, you download a submission for your teacher.'}
         </p>
       )}

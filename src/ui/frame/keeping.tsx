@@ -21,7 +21,7 @@ import { DropZone } from '../files/drop-zone.tsx';
 import { FilesDialog } from '../files/files-dialog.tsx';
 import type { Picked } from '../files/user-files.ts';
 import { GradesCard } from '../homework/grades-card.tsx';
-import { PlatformCard } from '../homework/platform-status.tsx';
+import { HandInCard, PlatformCard } from '../homework/platform-status.tsx';
 import css from '../widgets/keeping.module.css';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
@@ -77,6 +77,7 @@ export function Keeping(): ReactNode {
         {!isGuest && <StorageCard />}
         <GradesCard />
         {!isGuest && dialog !== 'homework' && <PlatformCard />}
+        {!isGuest && dialog !== 'homework' && <HandInCard />}
         <InvitationCard />
         <DifferenceCard />
         {hangs ? <HangCard /> : replaying && <ReplayCard />}

@@ -195,6 +195,7 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
         Homework for <b translate="no">{name}</b>. This browser saves your work, so you can continue another day.{' '}
         {isAtRisk && `It may also delete saved data. ${DELETION} You can restore your work from a submission file.`}
       </p>
+      <PlatformStatus subject={handIn} />
       <ol className={css.list} aria-label="homework lessons">
         {assignment.items.map((item, i) => (
           <li key={i} data-solved={isSolved(works[i]) || undefined}>
@@ -209,11 +210,10 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
           </li>
         ))}
       </ol>
-      <PlatformStatus subject={handIn} />
       {assignment.scoring && <p>{costsOf(assignment.scoring)}</p>}
       <p role="status">
         {saved === undefined
-          ? `“Hand in” saves a file with your name${assignment.askFor ? ` and ${ID_LABELS[assignment.askFor]}` : ''}, your answers, your use of hints and Show me, and everything you typed.`
+          ? `${isReported ? 'Your teacher may also ask for a submission file. It contains' : '“Hand in” saves a file with'} your name${assignment.askFor ? ` and ${ID_LABELS[assignment.askFor]}` : ''}, your answers, your use of hints and Show me, and everything you typed.`
           : `Give the file ${saved} to your teacher. Kubarium doesn't send it for you.`}
       </p>
       <div className={`${app.row} ${css.tools}`}>
@@ -222,8 +222,8 @@ function Lessons({ handIn }: { readonly handIn: HandIn }): ReactNode {
           All homework
         </button>
         <Close />
-        <button type="button" className={MAIN} onClick={save}>
-          Hand in
+        <button type="button" className={isReported ? app.button : MAIN} onClick={save}>
+          {isReported ? 'Download submission' : 'Hand in'}
         </button>
       </div>
     </div>

@@ -25,24 +25,37 @@ export async function openPackage(page: Page, text: string): Promise<void> {
     keepSending(platform, reporter);
   }
   const { student } = reporter;
-  usePlatform.setState({ assignmentId: assignmentId(assignment), studentName: student.name });
+  usePlatform.setState({
+    assignmentId: assignmentId(assignment),
+    studentName: student.name,
+    isExam: assignment.exam !== undefined,
+  });
   // The platform's ID may not be the one in the teacher's gradebook, so the student enters that once.
   if (assignment.askFor && !student.studentId) await openAssignment(page, text);
   else await resume(page, { assignment, ...student });
 }
 
 function keepSending(platform: Platform, started: Reporter): void {
-  const flush = (): void => {
+  const withLatestWork = (send: () => void) => (): void => {
     usePlayer.getState().player?.keepPlace();
-    started.flush();
+    send();
   };
+  const flush = withLatestWork(() => started.flush());
+  const saveWork = withLatestWork(() => started.saveWork());
   setInterval(flush, SEND_INTERVAL_MS);
   for (const type of ['keydown', 'pointerdown']) addEventListener(type, () => started.noteActivity(), true);
   addEventListener('online', flush);
-  document.addEventListener('visibilitychange', flush);
+  // Chrome blocks ILIAS's requests once the page is closing, so the work is saved at the first sign of leaving.
+  addEventListener('blur', saveWork);
+  document.documentElement.addEventListener('mouseleave', saveWork);
+  document.addEventListener('visibilitychange', saveWork);
   addEventListener('pagehide', ({ persisted }) => {
-    flush();
+    saveWork();
     if (!persisted) platform.finish();
   });
-  usePlatform.setState({ sendAgain: () => started.sendScore() });
+  usePlatform.setState({
+    handIn: withLatestWork(() => started.handIn()),
+    sendAgain: () => started.sendAgain(),
+    endSession: withLatestWork(() => started.endSession()),
+  });
 }

@@ -6,34 +6,31 @@ import { sum } from '../../course/homework/points.ts';
 import { defaultScoring, roundPoints, type Scoring } from '../../course/homework/scoring.ts';
 import { seal, unseal } from '../../lib/sealed-text.ts';
 import { recall, remember } from '../base/remembered.ts';
-import { usePlatform } from '../homework/platform-status.tsx';
+import { usePlatform, type Stage } from '../homework/platform-status.tsx';
 import type { Platform } from './platform.ts';
+import { Repeats } from './repeats.ts';
 
 const FORMAT = 'kubarium-scorm/1';
-const SCORE = 'cmi.core.score.raw';
-/** Smaller than the five decimals that Moodle's gradebook keeps. */
-const NUDGE = 0.000_001;
 /** Moodle's default. The standard guarantees 4,096 characters, and a platform rejects what exceeds its own limit. */
 const MAX_SUSPEND_DATA = 64_000;
 /** Compressing more text would stall the page, and the result wouldn't fit anyway. */
 const MAX_WORK_LENGTH = 2_000_000;
-/**
- * Moodle reports success for a commit that never arrived, so a new score is sent several times. It isn't repeated forever, because the last
- * score counts, and a forgotten tab would overwrite a better one from another computer.
- */
-const SCORE_SENDS = 3;
-/** For this long after a new score, using the page sends it once more. */
-const REPEAT_WINDOW_MS = 2 * 3_600_000;
+/** Moodle's commits become beacons once its tab has been hidden, and two that are sent together can arrive in either order. */
+const RESET_DELAY_MS = 2_000;
 
 const WARNINGS = {
   unsent:
-    'Your latest work may not have reached the course, because you seem to be offline or logged out. It will be sent when you reconnect, or when you reopen this activity in this browser.',
-  tooLarge:
-    'Your work is too large for the course to store, so continue in this browser. Your score is still reported.',
+    'Your latest work may not have reached the course. Check whether you are offline or logged out. Kubarium tries again while this page is open, and when you reopen the activity in this browser.',
+  rejected:
+    'The course rejected your latest work or score. Reopen the activity in this browser. If that fails too, give your teacher your submission file.',
+  unended:
+    "The course didn't confirm the end of the session. If it shows no grade, reopen the activity in this browser.",
+  stale:
+    "Your score wasn't sent again, because this page has been open for a while and could replace a better score from another computer. Reopen the activity to send it.",
+  tooLarge: 'Your work is too large for the course to store, so continue in this browser.',
   elsewhere:
-    'Some of your work was too large for the course to store, so it is only on the computer where you did it. Points that were already reported still count, but unfinished work must be completed there.',
-  unreadable:
-    "The course's copy of your work can't be read, so you only have what this browser saved. Your grade is unchanged.",
+    'Some of your work was too large for the course to store, so it is only on the computer where you did it. Your score here includes its points, but unfinished work must be completed there.',
+  unreadable: "The course's copy of your work can't be read, so you only have what this browser saved.",
 };
 
 type Student = Pick<HandIn, 'name' | 'studentId'>;
@@ -41,6 +38,8 @@ type Student = Pick<HandIn, 'name' | 'studentId'>;
 interface Summary extends Student {
   /** The points for each item. They outlast work that doesn't fit, so that points from several computers add up. */
   readonly earned: readonly number[];
+  /** The score that the student last handed in. Finished work is handed in automatically. */
+  readonly handedIn?: number | undefined;
 }
 
 export interface Progress extends Summary {
@@ -63,23 +62,32 @@ export class Reporter {
   /** The platform's score at launch. */
   readonly #floor: number;
   readonly #warnings = new Set<keyof typeof WARNINGS>();
+  readonly #scoreRepeats = new Repeats({ backsOff: false });
+  readonly #statusRepeats = new Repeats({ backsOff: true });
   #summary: Summary | undefined;
   #progress: Progress | undefined;
   #isDirty = false;
-  #scoreSendsLeft = 0;
-  #repeatUntil = 0;
+  /** The last attempt to send the score or the status failed. */
+  #isResultUnsent = false;
+  /** Runs between resetting the status and sending it again. */
+  #resetTimer: ReturnType<typeof setTimeout> | undefined;
   #sends = 0;
 
   constructor(platform: Platform, assignment: Assignment) {
     this.#platform = platform;
     this.#id = assignmentId(assignment);
     this.scoring = assignment.scoring ?? defaultScoring(assignment.items.length);
-    this.#floor = roundPoints(Number(platform.get(SCORE))) || 0;
-    const remote = this.#parse(platform.get('cmi.suspend_data'));
+    this.#floor = roundPoints(platform.launchScore ?? 0);
+    const data = platform.get('cmi.suspend_data');
+    const remote = this.#parse(data);
     if (remote?.isPartial && recall(this.#key) === undefined) this.#warnings.add('elsewhere');
     this.storedWork = remote?.work;
     this.#merge(remote);
-    if (this.#score > this.#floor) this.#scoreSendsLeft = SCORE_SENDS;
+    // A new attempt keeps this browser's points, but has to be handed in again.
+    if (data === '') this.#setHandedIn(undefined);
+    if (platform.wasFinished) this.#setHandedIn(this.#summary?.handedIn ?? (this.#floor || undefined));
+    else if (this.#summary?.handedIn !== undefined) this.#statusRepeats.start();
+    if (this.#score > this.#floor) this.#scoreRepeats.start();
     this.#show();
   }
 
@@ -102,41 +110,101 @@ export class Reporter {
     return Math.max(this.#floor, roundPoints((100 * sum(this.#summary?.earned ?? [])) / sum(this.scoring.points)));
   }
 
-  /** A new result is sent at once. Other changes wait for `flush`. */
+  get #stage(): Stage {
+    const handedIn = this.#summary?.handedIn;
+    if (!this.#platform.isOpen) return 'ended';
+    if (handedIn === undefined) return this.#score === 0 ? 'empty' : 'due';
+    if (handedIn < this.#score) return 'outdated';
+    return this.#isResultUnsent ? 'unsent' : 'sent';
+  }
+
+  /** A new result is sent at once. Other changes wait for `flush` or `saveWork`. */
   update(progress: Progress): void {
-    const [score, before] = [this.#score, this.#progress];
+    const [score, handedIn, before] = [this.#score, this.#summary?.handedIn, this.#progress];
     this.#progress = progress;
     this.#isDirty = true;
     this.#merge(progress);
-    if (this.#score > score || (progress.isComplete && !before?.isComplete)) this.sendScore();
+    if (progress.isComplete || this.#score === 100) this.#setHandedIn(this.#score);
+    if (this.#score > score || this.#summary?.handedIn !== handedIn) this.#sendResult(true);
     else if (before === undefined) this.flush();
   }
 
-  noteActivity(): void {
-    if (Date.now() < this.#repeatUntil) this.#scoreSendsLeft ||= 1;
+  /**
+   * Marks the activity completed, since some platforms give no grade before that. The score has already been sent, and repeating it
+   * from a tab that was left open could replace a better one from another computer.
+   */
+  handIn(): void {
+    this.#merge(this.#progress);
+    this.#setHandedIn(this.#score);
+    this.#statusRepeats.start();
+    this.flush();
   }
 
-  sendScore(): void {
-    this.#repeatUntil = Date.now() + REPEAT_WINDOW_MS;
-    this.#scoreSendsLeft = SCORE_SENDS;
-    this.flush();
+  noteActivity(): void {
+    this.#scoreRepeats.noteActivity();
+    this.#statusRepeats.noteActivity();
+  }
+
+  sendAgain(): void {
+    const isFinal = this.#progress?.isComplete === true || this.#score === 100;
+    const isSafe = isFinal || this.#score === this.#floor || this.#isResultUnsent || !this.#scoreRepeats.isStale;
+    this.#sendResult(isSafe);
   }
 
   /** Sends whatever is pending. */
   flush(): void {
-    const [platform, progress] = [this.#platform, this.#progress];
-    if (progress === undefined || (!this.#isDirty && this.#scoreSendsLeft === 0)) return;
-    this.#merge(progress);
-    // A browser that calls itself offline may still reach the platform, so it tries anyway but doesn't trust the result.
-    const isSent = this.#setValues(progress) && platform.commit() && navigator.onLine;
-    this.#isDirty = !isSent;
-    if (isSent) this.#scoreSendsLeft = Math.max(0, this.#scoreSendsLeft - 1);
-    this.#warn('unsent', !isSent);
+    if (this.#sends > 0 && !this.#isResultUnsent) this.#scoreRepeats.expire();
+    if (this.#platform.isOpen && this.#statusRepeats.isDue && this.#platform.resetStatus())
+      this.#resetTimer = setTimeout(() => this.#send(true), RESET_DELAY_MS);
+    if (this.#resetTimer === undefined) this.#send(this.#scoreRepeats.isDue || this.#statusRepeats.isDue);
+    else this.#show();
+  }
+
+  /** For a student who may be leaving. It includes the result only if the platform is known to lack it. */
+  saveWork(): void {
+    this.#send(this.#isResultUnsent || this.#resetTimer !== undefined);
+  }
+
+  /** Brightspace's legacy player grades only when the session ends, and a closing page's requests can be lost. */
+  endSession(): void {
+    this.#isDirty = true;
+    this.saveWork();
+    if (this.#isResultUnsent || this.#warnings.has('unsent')) return;
+    if (!this.#platform.finish()) this.#warnings.add('unended');
     this.#show();
   }
 
-  /** Moodle only sends values that changed since its last attempt, so the work has a counter, and a repeated score is nudged first. */
-  #setValues({ texts, isComplete }: Progress): boolean {
+  #sendResult(hasScore: boolean): void {
+    this.#warn('stale', !hasScore);
+    if (hasScore) this.#scoreRepeats.start();
+    if (this.#summary?.handedIn !== undefined) this.#statusRepeats.start();
+    this.flush();
+  }
+
+  #send(hasResult: boolean): void {
+    const [platform, progress] = [this.#platform, this.#progress];
+    clearTimeout(this.#resetTimer);
+    this.#resetTimer = undefined;
+    if (progress === undefined || !platform.isOpen || (!this.#isDirty && !hasResult)) return this.#show();
+    this.#merge(progress);
+    const isWorkAccepted = this.#setWork(progress);
+    const isResultAccepted = !hasResult || this.#setResult();
+    // A browser that calls itself offline may still reach the platform, so it tries anyway but doesn't trust the result.
+    const isCommitted = platform.commit() && navigator.onLine;
+    this.#isDirty = !isCommitted || !isWorkAccepted;
+    if (hasResult) this.#isResultUnsent = !isResultAccepted || !isCommitted;
+    if (hasResult && !this.#isResultUnsent) {
+      this.#scoreRepeats.noteSent();
+      this.#statusRepeats.noteSent();
+    }
+    const isRejected = !isWorkAccepted || !isResultAccepted;
+    this.#warn('rejected', isRejected);
+    this.#warn('unsent', !isCommitted && !isRejected);
+    this.#show();
+  }
+
+  /** Moodle only sends values that changed since its last attempt, so the work has a counter. */
+  #setWork({ texts }: Progress): boolean {
     const platform = this.#platform;
     const send = ++this.#sends;
     const fitting = [...texts(), undefined].findIndex((work, index) => {
@@ -145,17 +213,24 @@ export class Reporter {
       if (data.length > MAX_SUSPEND_DATA || !platform.set('cmi.suspend_data', data)) return false;
       return platform.get('cmi.suspend_data') === data;
     });
-    this.#warn('tooLarge', fitting !== 0);
-    if (this.#scoreSendsLeft === 0) return true;
-    if (isComplete || this.#score === 100) platform.set('cmi.core.lesson_status', 'completed');
-    platform.set('cmi.core.score.min', '0');
-    platform.set('cmi.core.score.max', '100');
-    const score = this.#score;
-    if (parseFloat(platform.get(SCORE)) === score) {
-      platform.set(SCORE, (score < 100 ? score + NUDGE : score - NUDGE).toFixed(6));
-      platform.commit();
-    }
-    return platform.set(SCORE, String(score));
+    this.#warn('tooLarge', fitting > 0);
+    return fitting >= 0;
+  }
+
+  /** A score that the platform had at launch is never sent back, because another computer may have raised it since. */
+  #setResult(): boolean {
+    const isFirst = this.#platform.launchScore === undefined && this.#summary?.handedIn !== undefined;
+    const sendsScore = this.#scoreRepeats.isDue && (this.#score > this.#floor || isFirst);
+    return this.#platform.setResult({
+      score: sendsScore ? this.#score : undefined,
+      completes: this.#statusRepeats.isDue,
+    });
+  }
+
+  #setHandedIn(handedIn: number | undefined): void {
+    if (this.#summary === undefined || this.#summary.handedIn === handedIn) return;
+    this.#summary = { ...this.#summary, handedIn };
+    remember(this.#key, this.#seal({}));
   }
 
   /** Keeps each item's best points, including those from this student's other tabs and earlier visits. */
@@ -165,7 +240,9 @@ export class Reporter {
     if (first === undefined) return;
     const best = (i: number): number => Math.max(...known.map(({ earned }) => Number(earned[i]) || 0));
     const earned = this.scoring.points.map((max, i) => Math.min(max, best(i)));
-    this.#summary = { name: first.name, studentId: first.studentId, earned };
+    const handIns = known.map(({ handedIn }) => handedIn).filter((score) => typeof score === 'number');
+    const handedIn = handIns.length > 0 ? Math.max(...handIns) : undefined;
+    this.#summary = { name: first.name, studentId: first.studentId, earned, handedIn };
     remember(this.#key, this.#seal({}));
   }
 
@@ -191,6 +268,7 @@ export class Reporter {
   }
 
   #show(): void {
-    usePlatform.setState({ score: this.#score, warning: [...this.#warnings].map((name) => WARNINGS[name]).join(' ') });
+    const warning = [...this.#warnings].map((name) => WARNINGS[name]).join(' ');
+    usePlatform.setState({ score: this.#score, handedIn: this.#summary?.handedIn, stage: this.#stage, warning });
   }
 }
