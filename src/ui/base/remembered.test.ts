@@ -1,7 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { recall, remember, setBackup } from './remembered.ts';
 
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  setBackup(undefined);
+});
 
 it('uses the backup when localStorage is full or forbidden', () => {
   setBackup(new Map<string, string>());

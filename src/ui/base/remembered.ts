@@ -16,7 +16,7 @@ interface Backup {
 let backup: Backup | undefined;
 
 /** Adds a copy that still has the values after the host site has cleared localStorage. */
-export function setBackup(copy: Backup): void {
+export function setBackup(copy: Backup | undefined): void {
   backup = copy;
 }
 
@@ -39,9 +39,9 @@ export function remember(key: string, text: string): void {
 }
 
 /** Undefined if the browser forbids localStorage. */
-export function withLocalStorage<T>(use: (storage: Storage) => T): T | undefined {
+export function withLocalStorage<T>(access: (storage: Storage) => T): T | undefined {
   try {
-    return use(localStorage);
+    return access(localStorage);
   } catch {
     return undefined;
   }

@@ -80,7 +80,7 @@ async function receiveParts(): Promise<Element[]> {
 
 async function startPage(loader: string): Promise<void> {
   tightenPolicy();
-  const status = must(document.querySelector('#root p'));
+  const status = must(document.querySelector<HTMLElement>('#root p'));
   status.textContent = 'Loading the cluster';
   let problem = 'This file is incomplete or damaged. Download it again.';
   try {
