@@ -225,6 +225,19 @@ describe.each([
   });
 });
 
+it("doesn't repeat an old score just because its hand-in failed", () => {
+  const { earn, reporter, wait } = launch();
+  earn([5, 0]);
+  wait(20);
+  server[SCORE] = '75';
+  moodle.connection = 'logged out';
+  reporter.handIn();
+  moodle.connection = 'up';
+  reporter.sendAgain();
+  wait(2);
+  expect(result()).toEqual([75, 'completed']);
+});
+
 it("keeps a new attempt's points, but leaves handing it in to the student", () => {
   const { earn, reporter } = launch();
   earn([10, 0]);

@@ -145,9 +145,11 @@ export class Reporter {
     this.#statusRepeats.noteActivity();
   }
 
+  /** An old, unfinished score is left out, for the same reason as in `handIn`. */
   sendAgain(): void {
     const isFinal = this.#progress?.isComplete === true || this.#score === 100;
-    const isSafe = isFinal || this.#score === this.#floor || this.#isResultUnsent || !this.#scoreRepeats.isStale;
+    const isScoreUnsent = this.#isResultUnsent && this.#scoreRepeats.isDue;
+    const isSafe = isFinal || this.#score === this.#floor || isScoreUnsent || !this.#scoreRepeats.isStale;
     this.#sendResult(isSafe);
   }
 
