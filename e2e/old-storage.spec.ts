@@ -57,7 +57,7 @@ function fillDatabases(page: Page, version: string, exams: string | undefined): 
 
 const RELEASES = [
   { version: '0.4.0', exams: undefined },
-  { version: '0.9.0', exams: textOf('0.9.0', 'exam-in-progress.json') },
+  ...['0.9.0', '0.10.0'].map((version) => ({ version, exams: textOf(version, 'exam-in-progress.json') })),
 ];
 
 for (const { version, exams } of RELEASES)

@@ -2,7 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
+import { parseAssignment } from '../src/course/homework/assignment.ts';
 import { scormPackage } from '../src/course/homework/scorm-package.ts';
+import { contentsOf } from '../src/lib/carried-contents.ts';
 import { BARE, closeAllPages } from './cluster-page.ts';
 import { press } from './exam-page.ts';
 import { serveDist, type Served } from './serve-dist.ts';
@@ -123,6 +125,16 @@ test("a package reports its student's score, resumes on another computer, and ke
   await otherComputer.close();
 });
 
+test('homework that 0.10.0 left in a course opens and can be handed in', async ({ page }) => {
+  const released = (file: string) => readFileSync(`src/verification/recordings/0.10.0/${file}`, 'utf8');
+  const assignment = parseAssignment(contentsOf(released('scorm.html')).text);
+  await upload(page, scormPackage(readFileSync('dist/kubarium.html', 'utf8'), assignment));
+  const frame = await launch(page, JSON.parse(released('scorm-homework.json')));
+  await expect(frame.getByRole('listitem').filter({ hasText: 'Grüße aus etcd' })).toContainText('Solved alone');
+  await press(frame, 'Hand in 25%');
+  expect((await committed(page)).core).toMatchObject({ lesson_status: 'completed', score: { raw: '25' } });
+});
+
 test('an exam continues on another computer without storage, and reports its score @sweep', async ({
   page,
   browser,
@@ -177,7 +189,7 @@ test("the file says what to ask for when the site's policy blocks it", async ({ 
     ['Content-Security-Policy', `${inline} blob:; worker-src 'self'`, /blocks Kubarium's workers\./],
     ['Content-Security-Policy', "style-src 'self'", /blocks Kubarium's styles\./],
     ['Content-Security-Policy', "script-src 'self'", /graded activity, ask the course's administrator/],
-    ['Content-Security-Policy-Report-Only', "default-src 'self'", /Menu/],
+    ['Content-Security-Policy-Report-Only', "default-src 'self'", /Control plane/],
   ] as const) {
     server?.close();
     server = await serveDist('/course/', undefined, { [header]: policy });

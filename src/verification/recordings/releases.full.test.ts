@@ -1,5 +1,5 @@
 // Each release's page saved the files in its folder, and its `kubarium grade` wrote the CSV files. The hashes are its `lessonHash` of
-// each bundled text. Never edit these files or make them again.
+// each bundled text. The HTML files lack their loader and archive. Never edit these files or make them again.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -24,6 +24,7 @@ import { parseAttempt, scoreOf, tasksOf, verdictOf } from '../../ui/exam/attempt
 import { keyOf, parseOwnHandIn } from '../../ui/homework/student-work.ts';
 import { sourceOf } from '../../ui/lessons/address.ts';
 import { parsePlace } from '../../ui/lessons/place.ts';
+import { parseBookmark } from '../../ui/saved-work/bookmark.ts';
 import { parseProgress } from '../../ui/saved-work/progress.ts';
 import { parseSavedRun } from '../../ui/session/saved-run.ts';
 import { recordingInLink } from '../../ui/share/run-link.ts';
@@ -38,6 +39,8 @@ const FULL_DRILL_SETTINGS = {
   machineSize: { cpus: 2, memoryGi: 4 },
   accept: [{ workload: 'shop', failures: ['crash'], reason: 'One replica is enough for now' }],
 };
+/** Their fixtures come from the same actions. */
+const RELEASES_WITH_EXAMS = ['0.9.0', '0.10.0'];
 const RELEASES = [
   {
     version: '0.3.0',
@@ -51,12 +54,12 @@ const RELEASES = [
     drillSettings: FULL_DRILL_SETTINGS,
     panels: { ...PANELS, work: WORK_PANELS },
   },
-  {
-    version: '0.9.0',
+  ...RELEASES_WITH_EXAMS.map((version) => ({
+    version,
     solvedBySubmission: { solved: 2, partly: 0 },
     drillSettings: FULL_DRILL_SETTINGS,
     panels: { ...PANELS, sizes: { timeline: 2.25 }, work: WORK_PANELS },
-  },
+  })),
 ];
 /** What the formats that 0.4.0 introduced contain. */
 const RELEASES_WITH_BRANCHES = [
@@ -69,14 +72,14 @@ const RELEASES_WITH_BRANCHES = [
       { hints: { 0: 1 }, shown: [], place: { steps: 1, stepsDone: 0 } },
     ],
   },
-  {
-    version: '0.9.0',
+  ...RELEASES_WITH_EXAMS.map((version) => ({
+    version,
     branchName: 'before: power-off worker-2',
     works: [
       { hints: { 0: 1 }, shown: [], place: { steps: 1, stepsDone: 0 } },
       { guesses: [['p1-1', 1]], shown: [0], place: { steps: 1, stepsDone: 1 } },
     ],
-  },
+  })),
 ];
 /** One test replays every lesson of every submission. */
 const GRADING_TIMEOUT = 900_000;
@@ -204,8 +207,8 @@ describe.each(RELEASES_WITH_BRANCHES)('$version', ({ version, branchName, works 
   });
 });
 
-describe('an exam of 0.9.0', () => {
-  const { pathOf, textOf, linkIn } = filesOf('0.9.0');
+describe.each(RELEASES_WITH_EXAMS)('an exam of %s', (version) => {
+  const { pathOf, textOf, linkIn } = filesOf(version);
   const assignment = () => parseAssignment(textOf('exam-assignment.json'));
 
   function attemptIn(file: string) {
@@ -252,8 +255,8 @@ describe('an exam of 0.9.0', () => {
   });
 });
 
-describe('work on the wording of 0.9.0 still counts', () => {
-  const { textOf } = filesOf('0.9.0');
+describe.each(RELEASES_WITH_EXAMS)('work on the wording of %s still counts', (release) => {
+  const { textOf } = filesOf(release);
 
   function expectAccepted(hashes: Record<string, string>, currentText: (name: string) => string): void {
     const lost = Object.entries(hashes).filter(([name, hash]) => !isVersionOf(currentText(name), hash));
@@ -293,6 +296,20 @@ it.each(['0.7.0', '0.9.0'])('a builder link of %s builds the same cluster from b
   expect(recording.topology).toMatchObject({ bare: true, wiring: 'local' });
   expect(recording.story?.commands.at(-1)).toMatchObject({ line: expect.stringMatching(/^visit /), status: 0 });
   await expectSameStory(recording);
+});
+
+it('a builder link of 0.10.0 starts etcd on a bare machine', async () => {
+  const recording = must(recordingInLink(filesOf('0.10.0').linkIn('builder-link.txt')));
+  expect(recording.topology).toMatchObject({ bare: true });
+  expect(JSON.stringify(recording.inputs)).toContain('kubeadm init phase etcd local');
+  await expectSameStory(recording);
+});
+
+it('a bookmark of 0.10.0 leads to the place in its lesson', () => {
+  const stored = JSON.parse(filesOf('0.10.0').textOf('bookmark.json'));
+  const text = stored['kubarium.lesson-place-1'];
+  const { epoch } = must(parsePlace(JSON.parse(text), text)).recording;
+  expect(parseBookmark(stored['kubarium.bookmark-1'])).toEqual({ name: 'stale-view', seed: 1, epoch });
 });
 
 it('a link to a run on Kubernetes 1.36 replays commands that would fail on 1.35', async () => {
