@@ -1,5 +1,5 @@
 // `npm run pictures [-- SCENE …]`: makes the manual's pictures and the README's animation from the built page.
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,12 +8,14 @@ import { chromium } from '@playwright/test';
 import { ensureChromium } from './test/browsers.mjs';
 import { SCENES } from './pictures/scenes.mjs';
 import { Studio } from './pictures/studio.mjs';
-import { root } from './setup.mjs';
+import { fail, root } from './setup.mjs';
 
 const wanted = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(SCENES);
 const unknown = wanted.find((name) => !Object.hasOwn(SCENES, name));
 if (unknown !== undefined)
   throw new Error(`There is no scene ${unknown}. The scenes are: ${Object.keys(SCENES).join(', ')}`);
+if (spawnSync('cwebp', ['-version']).status !== 0)
+  fail('The pictures need cwebp, from libwebp. On Debian, run as root: apt-get install webp');
 
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-pictures-'));
 // The pictures are a part of the build. They wait here, so that no scene builds the page again.

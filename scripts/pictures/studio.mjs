@@ -1,4 +1,5 @@
-import { writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
@@ -8,6 +9,7 @@ const DRAWING = 700;
 /** A screenshot has no pointer, and a toast would hide a part of the picture. */
 const STYLE = '[class*=toast], [role=tooltip], div:has(> [role=tooltip]) { visibility: hidden }';
 const TRANSPARENT = 255;
+const LOSSLESS = ['-quiet', '-lossless', '-exact', '-m', '5', '-q', '100'];
 
 /** Drives one page as a user would, and saves what it shows. */
 export class Studio {
@@ -59,7 +61,11 @@ export class Studio {
 
   async picture(name) {
     await this.page.waitForTimeout(DRAWING);
-    await this.page.screenshot({ path: join(this.#docs, 'pictures', `${name}.png`), style: STYLE });
+    const png = await this.page.screenshot({ style: STYLE });
+    const folder = join(this.#docs, 'pictures');
+    mkdirSync(folder, { recursive: true });
+    // Chromium can also encode lossless WebP, but its files are twice as large.
+    execFileSync('cwebp', [...LOSSLESS, '-o', join(folder, `${name}.webp`), '--', '-'], { input: png });
   }
 
   /** Adds a frame to the animation, which shows it for so many milliseconds. */

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
 import { meterWasm } from './meter-wasm.mjs';
 import { root } from '../setup.mjs';
 
@@ -51,7 +52,8 @@ function engineModule() {
   const binary = readFileSync(join(PACKAGE, 'emscripten-module.wasm'));
   if (!createHash('sha256').update(binary).digest('hex').startsWith(KNOWN_BINARY))
     throw new Error('QuickJS has changed: check the constants in host/instance.ts, then update KNOWN_BINARY');
-  const metered = meterWasm(binary, REJECTION_TRACKER).toString('base64');
+  // Gzip compresses base64 poorly, so the binary is deflated first.
+  const metered = deflateRawSync(meterWasm(binary, REJECTION_TRACKER), { level: 9 }).toString('base64');
   return `export { default as loadEmscripten } from ${JSON.stringify(LOADER)};\nexport const BINARY = '${metered}';`;
 }
 

@@ -1,7 +1,7 @@
 // Packs the built site into dist/kubarium.html. docs/design/single-file.md describes the file.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
 import { CONTENTS_ID, SINGLE_FILE } from '../../src/lib/carried-contents.ts';
@@ -53,7 +53,9 @@ function filesIn(dir) {
     ['licenses.txt', read('../licenses.txt')],
     ['fonts/LICENSE.txt', read('../fonts/LICENSE.txt')],
   ]);
-  for (const name of readdirSync(join(dir, 'assets')).sort()) {
+  // Files of one type compress better next to each other.
+  const names = readdirSync(join(dir, 'assets')).sort();
+  for (const name of names.sort((a, b) => extname(a).localeCompare(extname(b)))) {
     if (name.endsWith('.css'))
       files.set(name, Buffer.from(read(name, 'utf8').replace(/url\(([\w./-]+\.(woff2|ttf))\)/g, inline)));
     else if (!name.endsWith('.ttf')) files.set(name, read(name));

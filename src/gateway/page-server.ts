@@ -22,12 +22,12 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
   '.ttf': 'font/ttf',
   '.json': 'application/json',
-  '.png': 'image/png',
   '.txt': 'text/plain; charset=utf-8',
   '.wasm': 'application/wasm',
+  '.webp': 'image/webp',
 };
 /** These formats have a compression of their own. */
-const COMPRESSED_TYPES: ReadonlySet<string> = new Set(['.woff2', '.png']);
+const COMPRESSED_TYPES: ReadonlySet<string> = new Set(['.woff2', '.webp']);
 
 /** The additions of a server to the built page. */
 export type PageExtras = Pick<PageGateway, 'html' | 'upgrade'>;

@@ -4,7 +4,7 @@ const TEXTS = import.meta.glob<string>(['../../../docs/*.md', '!../../../docs/RE
   import: 'default',
   eager: true,
 });
-const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.png', {
+const PICTURES = import.meta.glob<string>('../../../docs/pictures/*.webp', {
   query: '?url',
   import: 'default',
   eager: true,

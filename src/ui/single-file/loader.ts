@@ -39,7 +39,7 @@ async function unpack(parts: readonly Element[]): Promise<Index & { readonly fil
   const files: Files = {
     names: new Set(ranges.keys()),
     read: async (name) => new TextDecoder().decode(bytesOf(name)),
-    pictureUrl: (name) => URL.createObjectURL(new Blob([bytesOf(name)], { type: 'image/png' })),
+    pictureUrl: (name) => URL.createObjectURL(new Blob([bytesOf(name)], { type: 'image/webp' })),
   };
   return { ...index, files };
 }

@@ -11,7 +11,7 @@ export const WORKER_SCHEME = 'kubarium:';
 
 // The hash in each file's name keeps ordinary strings from matching these.
 const STATIC_IMPORT = /\bimport(?:(\{[^}]*\})from)?"\.\/([\w.-]+\.js)"/g;
-const REFERENCE = /\b(import|new URL)\(["`](?:\.\/)?([\w.-]+\.(?:js|png))["`]/g;
+const REFERENCE = /\b(import|new URL)\(["`](?:\.\/)?([\w.-]+\.(?:js|webp))["`]/g;
 
 export function memoize<T>(create: (name: string) => T): (name: string) => T {
   const created = new Map<string, T>();

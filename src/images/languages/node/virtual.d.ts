@@ -7,7 +7,7 @@ declare module 'virtual:node-guest' {
 declare module 'virtual:quickjs' {
   import type { EmscriptenModuleLoader, QuickJSEmscriptenModule } from 'quickjs-emscripten-core';
 
-  /** WebAssembly in base64. */
+  /** WebAssembly, deflated and in base64. */
   export const BINARY: string;
   export const loadEmscripten: EmscriptenModuleLoader<QuickJSEmscriptenModule>;
 }

@@ -1,5 +1,6 @@
 // One WebAssembly instance of QuickJS. It has no clock, time zone, environment or output of the browser, and it counts its steps.
 import { QuickJSFFI } from '@jitl/quickjs-wasmfile-release-sync/ffi';
+import { inflateSync } from 'fflate';
 import {
   newQuickJSWASMModuleFromVariant,
   type JSContextPointerPointer,
@@ -78,7 +79,7 @@ export class Instance {
   async start(): Promise<QuickJSContext> {
     // In a chunk without imports, all kinds of workers share one copy of the binary.
     const { BINARY, loadEmscripten } = await import('virtual:quickjs');
-    const module = await (compiled ??= WebAssembly.compile(Uint8Array.from(decodeBase64(BINARY))));
+    const module = await (compiled ??= WebAssembly.compile(inflateSync(decodeBase64(BINARY))));
     const emscripten = await loadEmscripten({
       wasmMemory: this.#memory,
       instantiateWasm: (imports, done) => {
