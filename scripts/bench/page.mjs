@@ -251,18 +251,21 @@ export async function pods(url) {
     [Infinity, 'full speed', '≤ 10'],
     [1, '1×', '≤ the virtual time'],
   ])
-    await inBrowser(`${url}#workers=10`, async (page) => {
+    await inBrowser(`${url}#workers=10`, async (page, _, browser) => {
       const still = await page.evaluate(framesUntil, 3_000);
       await page.evaluate((value) => globalThis.kubarium.session().setSpeed(value), speed);
+      const cpuBefore = await cpuSeconds(browser);
       const started = performance.now();
       await page.evaluate(startPods, PODS);
       const frames = await page.evaluate(framesUntil, 180_000);
       if (!frames.ready) throw new Error(`${PODS} pods were not Ready in time`);
       const wall = (performance.now() - started) / 1000;
+      const cpu = (await cpuSeconds(browser)) - cpuBefore;
       const name = `page: ${PODS} pods at ${text}`;
       const baseline = (key) => ({ unit: 'ms', value: frames[key], baseline: still[key] });
       figures.push(
         { name: `${name}, until all are Ready`, value: wall, unit: 's', goal },
+        { name: `${name}, CPU of all browser processes`, value: cpu, unit: 's' },
         { name: `${name}, virtual time`, value: frames.virtual, unit: 's' },
         { name: `${name}, frame time, p95`, ...baseline('p95') },
         { name: `${name}, worst gap between frames`, ...baseline('worst'), goal: '≤ 50' },
