@@ -20,7 +20,9 @@ export class KeyIndex {
   }
 
   add(change: Change): void {
-    this.changes.push(change);
+    // Most keys change only once, and V8 reserves room for 17 elements at the first push.
+    if (this.empty) this.changes = [change];
+    else this.changes.push(change);
   }
 
   latest(): KeyValue | undefined {

@@ -7,7 +7,7 @@ export const NONE: MemberId = '';
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** The content of an entry, which Raft does not interpret. A new leader's first entry is empty. */
-export type Payload = string | object | null;
+export type Payload = string | null;
 
 /** A payload to replicate. Flow control uses its size. */
 export interface Proposal {

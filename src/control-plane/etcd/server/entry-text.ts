@@ -1,19 +1,16 @@
 // The texts of Raft's messages and entries. A request is encoded once, for the disk and for all members.
 import type { Entry, Message, Payload, Proposal } from '../raft/types.ts';
-import { LoggedRequest, loggedRequest } from './request.ts';
+import { detachedPayload } from './request.ts';
 
-/** One line of JSON. The payload comes last, so that a reader can cut out its text. */
-export function entryText(entry: Entry): string {
-  return `{"term":${entry.term},"index":${entry.index},${proposalMembers(entry)}}`;
+/** One line: the entry's own fields as JSON, a tab, and the request's text. */
+export function entryText({ term, index, size, change, data }: Entry): string {
+  return withPayload({ term, index, size, change }, data);
 }
 
 /** Only concatenates, so that the result shares the request's text instead of copying it. */
-function proposalMembers({ size, change, data }: Proposal): string {
-  const changing = change === undefined ? '' : `"change":${JSON.stringify(change)},`;
-  return `"size":${size},${changing}${DATA}${data instanceof LoggedRequest ? data.text : JSON.stringify(data)}`;
+function withPayload(fields: object, data: Payload): string {
+  return data === null ? JSON.stringify(fields) : `${JSON.stringify(fields)}\t${data}`;
 }
-
-const DATA = '"data":';
 
 export function decodeEntry(line: string): Entry {
   return decodeProposal(line) as Entry;
@@ -21,9 +18,9 @@ export function decodeEntry(line: string): Entry {
 
 /** This member or another one wrote the line. */
 function decodeProposal(line: string): Proposal {
-  const at = line.indexOf(DATA) + DATA.length;
-  const data: Payload = line.startsWith('null', at) ? null : loggedRequest(line.slice(at, -1));
-  return { ...(JSON.parse(`${line.slice(0, at)}null}`) as Proposal), data };
+  const tab = line.indexOf('\t');
+  const fields = JSON.parse(tab < 0 ? line : line.slice(0, tab)) as Omit<Proposal, 'data'>;
+  return Object.assign(fields, { data: tab < 0 ? null : detachedPayload(line.slice(tab + 1)) });
 }
 
 /** Writes the messages of one connection. It encodes heartbeats once while nothing changes. */
@@ -49,7 +46,7 @@ export function encodeMessage(message: Message): string {
   const { entries, ...head } = message;
   let text = JSON.stringify(head);
   if (message.type === 'MsgApp') for (const entry of message.entries) text += `\n${entryText(entry)}`;
-  else for (const proposal of entries) text += `\n{${proposalMembers(proposal)}}`;
+  else for (const { size, change, data } of entries) text += `\n${withPayload({ size, change }, data)}`;
   return text;
 }
 

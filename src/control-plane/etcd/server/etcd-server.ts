@@ -20,7 +20,7 @@ import type { Membership } from './membership.ts';
 import { RaftNode } from './raft-node.ts';
 import type { StateMachine } from './raft-node.ts';
 import { Reads } from './reads.ts';
-import { LoggedRequest, requestOf } from './request.ts';
+import { encodeRequest, requestOf } from './request.ts';
 import type { InternalRequest, Operation } from './request.ts';
 import type { Identity } from './tls.ts';
 
@@ -164,7 +164,7 @@ export class EtcdServer implements StateMachine {
     };
     this.pending.set(id, { ...call, respond: call.respond, fail: call.fail, since: this.env.uptime() });
     this.raft.propose({
-      data: new LoggedRequest(request),
+      data: encodeRequest(request),
       size,
       ...('conf' in op ? { change: confChangeOf(op.conf) } : {}),
     });

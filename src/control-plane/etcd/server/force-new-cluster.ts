@@ -2,7 +2,7 @@
 import type { Entry, MemberId, Restored } from '../raft/types.ts';
 import { membersOf } from '../raft/quorum.ts';
 import { confChangeOf, type MemberChange } from './membership.ts';
-import { LoggedRequest } from './request.ts';
+import { encodeRequest } from './request.ts';
 
 /**
  * The log of a member that is alone from now on. It ends at the commit index and then removes every other member. These entries count as
@@ -22,7 +22,7 @@ export function forceNewCluster(restored: Restored, self: MemberId): Restored & 
   if (others.length === 0) return { ...restored, added: [] };
   const added = others.map((id, at): Entry => {
     const conf: MemberChange = { type: 'remove', id };
-    const data = new LoggedRequest({ id: '', op: { conf } });
+    const data = encodeRequest({ id: '', op: { conf } });
     return { term: hardState.term, index: commit + 1 + at, size: 0, change: confChangeOf(conf), data };
   });
   return {

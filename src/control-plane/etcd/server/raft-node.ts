@@ -27,7 +27,7 @@ import { log, logRaft } from './log.ts';
 import type { Membership } from './membership.ts';
 import { Peers, type Acquaintance } from './peers.ts';
 import { RaftTrace } from './raft-trace.ts';
-import { LoggedRequest, requestOf } from './request.ts';
+import { encodeRequest, requestOf } from './request.ts';
 import type { State, Storage } from './storage.ts';
 import type { Identity } from './tls.ts';
 import { ElectionChoices } from './election-choices.ts';
@@ -399,8 +399,8 @@ export class RaftNode {
   }
 }
 
-function added(member: Member): LoggedRequest {
-  return new LoggedRequest({ id: '', op: { conf: { type: 'add', member } } });
+function added(member: Member): string {
+  return encodeRequest({ id: '', op: { conf: { type: 'add', member } } });
 }
 
 /** The cause of the newest entry in the message. */

@@ -7,6 +7,7 @@ import type {
   RequestOp,
   TxnRequest,
 } from '../../../api/protocols/etcd.ts';
+import { copyOf } from '../../../lib/copy-text.ts';
 import { TextCache } from '../../../lib/text-cache.ts';
 import type { Payload } from '../raft/types.ts';
 import type { MemberChange } from './membership.ts';
@@ -39,29 +40,41 @@ export interface InternalRequest {
   readonly by?: string;
 }
 
-/** The payload of an entry: a request and its text. Nothing changes them. */
-export class LoggedRequest {
-  readonly request: InternalRequest;
-  readonly text: string;
+/** The latest requests by their texts. Members in one thread decode a request once and keep one copy of its text. */
+const recent = new TextCache<{ readonly text: string; readonly request: InternalRequest }>();
 
-  constructor(request: InternalRequest, text = JSON.stringify(request)) {
-    this.request = request;
-    this.text = text;
-    recent.set(text, this);
-  }
+/** Values with a separator stay in the JSON. So do those with surrogates, because UTF-8 can't carry an unpaired one. */
+const NEEDS_ESCAPING = /[\t\n\ud800-\udfff]/;
+
+/**
+ * The payload of an entry: JSON followed by the request's values, each after a tab. The values aren't escaped, so the key space can keep
+ * substrings of the log instead of copies.
+ */
+export function encodeRequest(request: InternalRequest): string {
+  const values: string[] = [];
+  const json = JSON.stringify(request, (key, value: unknown) => {
+    if (key !== 'value' || typeof value !== 'string' || NEEDS_ESCAPING.test(value)) return value;
+    values.push(value);
+    return '';
+  });
+  return [json, ...values].join('\t');
 }
 
-/** The latest requests by their texts. Members in one thread decode a request once and keep one copy of its values. */
-const recent = new TextCache<LoggedRequest>();
-
-/** Reads the text of a request that this member or another one has encoded. */
-export function loggedRequest(text: string): LoggedRequest {
-  return recent.get(text) ?? new LoggedRequest(JSON.parse(text) as InternalRequest, text);
+/** An equal payload for the log to keep. `text` itself would keep the whole message or file that it was cut from in memory. */
+export function detachedPayload(text: string): string {
+  return recent.get(text)?.text ?? copyOf(text);
 }
 
 /** undefined: the empty entry of a new leader. */
-export function requestOf(data: Payload): InternalRequest | undefined {
-  return data instanceof LoggedRequest ? data.request : undefined;
+export function requestOf(text: Payload): InternalRequest | undefined {
+  if (text === null) return undefined;
+  const known = recent.get(text);
+  if (known !== undefined) return known.request;
+  const [json = '', ...values] = text.split('\t');
+  const restore = (key: string, value: unknown): unknown => (key === 'value' && value === '' ? values.shift() : value);
+  const request = JSON.parse(json, restore) as InternalRequest;
+  recent.set(text, { text, request });
+  return request;
 }
 
 /** Describes the request for readers of the log. */
