@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import { objectText } from '../../../api/object-text.ts';
-import { decodeStored, encodeStored, markSuperseded, withResourceVersion } from './objects.ts';
+import { decodeStored, encodeStored, markSuperseded, member, withResourceVersion } from './objects.ts';
 
 const pod = {
   metadata: { labels: { app: 'web' }, uid: 'u-1', name: 'web-0', namespace: 'default', resourceVersion: '4' },
@@ -26,6 +26,14 @@ it('shares unchanged members with the previous version', () => {
   const second = decodeStored({ value: encodeStored(next, first), modRevision: 8 }) as typeof next;
   expect(second.spec).toBe(first.spec);
   expect(second.status).toStrictEqual({ phase: 'Running' });
+});
+
+it('shares them too if another server wrote the new version', () => {
+  const first = decodeStored({ value: encodeStored(pod), modRevision: 7 });
+  const value = encodeStored(pod).replace('"web"', '"db"');
+  const second = decodeStored({ value, modRevision: 8 }, first);
+  expect(second.metadata.labels).toEqual({ app: 'db' });
+  expect(member(second, 'spec')).toBe(member(first, 'spec'));
 });
 
 it('reads a value that an operator has written in another form', () => {

@@ -3,6 +3,7 @@ import { forgetText, objectOfText } from '../../../api/object-text.ts';
 import type { KubeObject } from '../../../api/types.gen.ts';
 import type { KeyValue } from '../../../api/protocols/etcd.ts';
 import { isObject, setOwn, withoutUndefined } from '../../../lib/json.ts';
+import { shareParts } from '../../../lib/share-parts.ts';
 import { TextCache } from '../../../lib/text-cache.ts';
 import { EtcdFailure } from './etcd-client.ts';
 
@@ -24,8 +25,14 @@ export function markSuperseded(object: Stored): void {
   if (canonical.has(object)) forgetText(object);
 }
 
-/** Decodes a stored value. Clients see its text with the resourceVersion, so the server need not encode it again. */
-export function decodeStored({ value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>): Stored {
+/**
+ * Decodes a stored value. Clients see its text with the resourceVersion, so the server need not encode it again. The watch cache keeps old
+ * versions, so the object shares its unchanged parts with `previous`.
+ */
+export function decodeStored(
+  { value, modRevision }: Pick<KeyValue, 'value' | 'modRevision'>,
+  previous?: Stored,
+): Stored {
   // The server has lost its encryption configuration, for example in an upgrade.
   if (value.startsWith('k8s:enc:'))
     throw new EtcdFailure('Unknown', 'identity transformer tried to read encrypted data');
@@ -34,8 +41,8 @@ export function decodeStored({ value, modRevision }: Pick<KeyValue, 'value' | 'm
     const text = `${head},"resourceVersion":"${modRevision}"${value.slice(head.length)}`;
     const object = objectOfText(text, () => {
       const known = written.get(value);
-      if (known === undefined) return parseJson(text) as Stored;
-      const made = withResourceVersion(known, modRevision);
+      if (known === undefined) return shareParts(parseJson(text) as Stored, previous);
+      const made = shareParts(withResourceVersion(known, modRevision), previous);
       canonical.add(made);
       return made;
     });

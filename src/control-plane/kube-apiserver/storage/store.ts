@@ -96,7 +96,7 @@ export class Store {
       const put = { key, value, ...(lease === undefined ? {} : { lease }) };
       const response = await this.#swap(key, current, { put }, current === undefined ? assumed?.() : undefined);
       if (response.succeeded) {
-        const object = decodeStored({ value, modRevision: response.header.revision });
+        const object = decodeStored({ value, modRevision: response.header.revision }, current);
         return { object, created: current === undefined };
       }
       current = found(response);

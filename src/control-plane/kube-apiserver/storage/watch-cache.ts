@@ -307,7 +307,7 @@ export class WatchCache {
       this.#marked.replace(key, previous, undefined);
       return { type: 'DELETED', revision, key, object: withResourceVersion(previous, revision), previous, ...because };
     }
-    const object = decodeStored(kv);
+    const object = decodeStored(kv, previous);
     this.#objects.set(key, object);
     this.#marked.replace(key, previous, object);
     return previous === undefined
