@@ -21,6 +21,12 @@ interface Similar {
   readonly messages: Set<string>;
   last: Micros;
 }
+/** What a repeated event takes over from the one before. */
+interface Seen {
+  readonly name: string;
+  readonly firstTimestamp: string | undefined;
+  readonly count: number | undefined;
+}
 interface Bucket {
   tokens: number;
   at: Micros;
@@ -29,7 +35,7 @@ interface Bucket {
 /** Models EventCorrelator of client-go/tools/record: a spam filter, aggregation of similar messages, and counts of equal ones. */
 export function createCorrelator(): Correlator {
   const similar = new Map<string, Similar>();
-  const seen = new Map<string, Event>();
+  const seen = new Map<string, Seen>();
   const buckets = new Map<string, Bucket>();
 
   function isSpam(event: Event, now: Micros): boolean {
@@ -69,20 +75,24 @@ export function createCorrelator(): Correlator {
           ? told
           : {
               ...told,
-              metadata: { ...told.metadata, name: earlier.metadata.name },
+              metadata: { ...told.metadata, name: earlier.name },
               firstTimestamp: earlier.firstTimestamp ?? told.firstTimestamp ?? '',
               count: (earlier.count ?? 0) + 1,
             };
-      remember(seen, key, counted);
+      remember(seen, key, seenOf(counted));
       return isSpam(event, now) ? undefined : counted;
     },
     stored(event) {
       for (const key of [`${aggregateKey(event)}\n${event.message ?? ''}`, aggregateKey(event)]) {
         const known = seen.get(key);
-        if (known?.metadata.name === event.metadata.name) remember(seen, key, event);
+        if (known?.name === event.metadata.name) remember(seen, key, seenOf(event));
       }
     },
   };
+}
+
+function seenOf({ metadata, firstTimestamp, count }: Event): Seen {
+  return { name: metadata.name, firstTimestamp, count };
 }
 
 function touch<T>(map: Map<string, T>, key: string, make: () => T): T {

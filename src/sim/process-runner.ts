@@ -51,7 +51,7 @@ export class ProcessRunner {
     this.#collect(deliveries.length);
     const results: OpenResult[] = [];
     const held = this.#pass(deliveries, results);
-    return this.#unsettled.size === 0 ? sealed(results) : this.#settle(held, results);
+    return this.#unsettled.size === 0 ? this.#seal(results) : this.#settle(held, results);
   }
 
   /** Drops a group whose worker is lost. */
@@ -87,7 +87,17 @@ export class ProcessRunner {
       }
       if (quiescent && held.length > 0) held = this.#pass(held, results);
     }
-    return sealed(results);
+    return this.#seal(results);
+  }
+
+  /** All effects are known now. An idle process must not keep those of its last event in memory. */
+  #seal(results: OpenResult[]): EventResult[] {
+    for (const result of results) {
+      result.digest = digestOf(result.effects);
+      const state = this.#processes.get(result.process);
+      if (state !== undefined) state.effects = [];
+    }
+    return results;
   }
 
   #handle(delivery: Arrival, existing: ProcessState | undefined, results: OpenResult[]): void {
@@ -185,12 +195,6 @@ export class ProcessRunner {
     state.loads.length = 0;
     this.#processes.delete(state.uid);
   }
-}
-
-/** All effects are known now. */
-function sealed(results: OpenResult[]): EventResult[] {
-  for (const result of results) result.digest = digestOf(result.effects);
-  return results;
 }
 
 function releaseNext(state: ProcessState): void {
