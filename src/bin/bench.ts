@@ -121,7 +121,7 @@ async function deployment(replicas: number, workers: number, hasService: boolean
   await cluster.runFor(5 * SECOND);
   if (hasService) await cluster.type('kubectl create service clusterip web --tcp=80:80');
   const heapBefore = liveHeap();
-  const { wall } = await measured(async () => {
+  const { wall, cpu } = await measured(async () => {
     await cluster.type(`kubectl create deployment web --image=nginx --replicas=${replicas}`);
     const output = await cluster.type('kubectl rollout status deployment/web', 10 * MINUTE);
     if (!output.includes('successfully rolled out')) throw new Error(`${replicas} Pods were not Ready in time`);
@@ -129,6 +129,7 @@ async function deployment(replicas: number, workers: number, hasService: boolean
   const name = `${replicas} Pods ${hasService ? 'behind a Service ' : ''}on ${workers} workers`;
   print(`${name}: boot`, boot.wall, 's');
   print(`${name}: Ready`, wall, 's');
+  print(`${name}: CPU`, cpu, 's');
   print(`${name}: heap per Pod`, (liveHeap() - heapBefore) / replicas / 1_000, 'KB');
   // Reading the cluster here also keeps it alive during the collection above.
   print(`${name}: virtual time`, cluster.now / SECOND, 's');
