@@ -47,9 +47,8 @@ export async function runJavaScript(): Promise<Recording> {
     // Long lines wrap, and would push the first ones out of a small terminal.
     "kubectl logs probe; clear; kubectl logs probe | grep -oE 'stack overflow [0-9]+|GMT.[0-9]+|limit of [0-9]+ steps'",
     'echo $(kubectl get deployment blog -o name; kubectl exec limited -- grep nr_thr /sys/fs/cgroup/cpu.stat)',
-    "echo $(helm get manifest dice | grep -o 'BEGIN CERT'; grep -o 'nested template calls' loop.txt)",
-    // A worker loads MD5 on demand, after it has banned the Math.sin that the library calls.
-    'printf abc | md5sum',
+    // A worker loads md5sum on demand, after it has banned the Math.sin that MD5's library calls.
+    "echo $(helm get manifest dice | grep -o 'BEGIN CERT'; grep -o 'nested template calls' loop.txt; printf abc | md5sum | cut -c1-8)",
   ];
   const text = JSON.stringify({ session: 1, kind: 'line', text: lines.join('; ') });
   const { at } = await session.input({ kind: 'text', process: 'laptop/terminal', text });
@@ -61,4 +60,4 @@ export async function runJavaScript(): Promise<Recording> {
 
 /** The terminal's text after `runJavaScript`. */
 export const RAN =
-  /stack overflow \d{3}.*GMT\+0000.*limit of \d+ steps.*deployment\.apps\/blog\snr_throttled\s[1-9].*BEGIN\sCERT\snested\stemplate\scalls.*900150983cd24fb0/s;
+  /stack overflow \d{3}.*GMT\+0000.*limit of \d+ steps.*deployment\.apps\/blog\snr_throttled\s[1-9].*BEGIN\sCERT\snested\stemplate\scalls\s90015098/s;
