@@ -1,5 +1,6 @@
 import type { Action } from './action.ts';
 import type { IpRoute, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './basics.ts';
+import type { BrowserNote } from './browser-notes.ts';
 import type { Outage } from './faults/outage.ts';
 import type { ClientNote, CredentialsNote, DiscoveryNote, DistrustNote, FileNote } from './failure-notes.ts';
 import type { HostSpec } from './host-spec.ts';
@@ -429,6 +430,7 @@ export type TraceNote =
       /** Common name of the server's certificate. */
       readonly certificate?: string;
     }
+  | BrowserNote
   | ClientNote
   | CredentialsNote
   | DiscoveryNote

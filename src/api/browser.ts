@@ -1,0 +1,36 @@
+// The laptop's browser: what a user can do with it, and how it words a failure. `sim/browser-notes.ts` has what it reports.
+import type { LoadFailure } from '../sim/browser-notes.ts';
+
+/** Each of these is one input of the run. Recordings store them, so their fields can't change. */
+export type BrowserInput =
+  /** An address as typed. Without a scheme, it means http. */
+  | { readonly do: 'open'; readonly url: string }
+  /** A link as the page wrote it. The browser resolves it. */
+  | { readonly do: 'follow'; readonly href: string }
+  | {
+      readonly do: 'submit';
+      /** As the form wrote it. */
+      readonly action: string;
+      readonly method: 'GET' | 'POST';
+      readonly fields: readonly (readonly [name: string, value: string])[];
+    }
+  | { readonly do: 'back' | 'reload' }
+  /** Every second. */
+  | { readonly do: 'repeat'; readonly on: boolean }
+  | { readonly do: 'login'; readonly user: string; readonly password: string }
+  /** Continues despite the certificate that the browser has just rejected. */
+  | { readonly do: 'trust' };
+
+/** The codes are Chromium's, so students can search for them. Kubarium's own limits have none. */
+export const FAILURE_CODES: Readonly<Partial<Record<LoadFailure, string>>> = {
+  'invalid-url': 'ERR_INVALID_URL',
+  'unknown-name': 'ERR_NAME_NOT_RESOLVED',
+  'dns-timeout': 'DNS_PROBE_FINISHED_NO_INTERNET',
+  refused: 'ERR_CONNECTION_REFUSED',
+  unreachable: 'ERR_ADDRESS_UNREACHABLE',
+  'connect-timeout': 'ERR_CONNECTION_TIMED_OUT',
+  'response-timeout': 'ERR_TIMED_OUT',
+  reset: 'ERR_CONNECTION_RESET',
+  tls: 'ERR_SSL_PROTOCOL_ERROR',
+  'too-many-redirects': 'ERR_TOO_MANY_REDIRECTS',
+};
