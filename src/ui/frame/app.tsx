@@ -12,7 +12,7 @@ import { targetName } from '../../observe/model/target.ts';
 import css from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
-import { hasLanes, PANELS, type Frame } from '../widgets/panes/frame.ts';
+import { hasLanes, isStacked, PANELS, type Frame } from '../widgets/panes/frame.ts';
 import { useFrame, useHasInspector, useLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { PanelBox } from '../widgets/panes/panel-box.tsx';
 import { FailureCard, Toast } from './notices.tsx';
@@ -25,6 +25,7 @@ import { useVisitorNews } from './visitor-news.ts';
 
 // Both need the explanations, which are large. The first picture does not wait for them.
 const Inspector = late(async () => (await import('../inspector/inspector.tsx')).Inspector);
+const Browser = late(async () => (await import('../browser/browser.tsx')).Browser);
 const HeadlineBar = late(async () => (await import('../headline/headline-bar.tsx')).HeadlineBar);
 const LessonPanel = late(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel);
 const TourBar = late(async () => (await import('../tour/tour-bar.tsx')).TourBar);
@@ -51,6 +52,7 @@ export function App(): ReactNode {
       style={sizesOf(frame)}
       data-layout={isPhone ? 'phone' : layout}
       data-tab={isPhone ? tab : undefined}
+      data-stacked={isStacked(frame) || undefined}
     >
       <Boundary part="The bar" area="bar">
         <Bar />
@@ -62,6 +64,13 @@ export function App(): ReactNode {
       </PanelBox>
       {showsPicture && <Toolbar />}
       <Stage mapTools={!isTouring && <FollowButton kind="request" />} isHidden={!showsPicture} />
+      {frame.browser.open && (
+        <PanelBox panel="browser" frame={frame.browser}>
+          <Boundary part="The browser" area="browser">
+            <Browser />
+          </Boundary>
+        </PanelBox>
+      )}
       {hasInspector && (
         <PanelBox panel="inspector" frame={frame.inspector} label={selected}>
           <Boundary part="The inspector" area="inspector" shows={selected} buttons={<CloseInspector />}>

@@ -1,3 +1,4 @@
+import { TOGGLE_BROWSER } from '../browser/toggle.tsx';
 import { isIn } from '../commands/keyboard.ts';
 import { NEXT_PANE, usePaneKeys } from '../commands/pane-keys.ts';
 import { useCommands, type Command } from '../commands/registry.ts';
@@ -84,6 +85,7 @@ const VIEW: readonly Command[] = [
     },
   },
   { name: 'Show or hide the metrics', act: ({ run }) => toggleCharts(run) },
+  TOGGLE_BROWSER,
   ...LAYOUTS,
   { name: 'Zoom in', key: '+', act: () => moveCamera('in') },
   { name: 'Zoom out', key: '-', act: () => moveCamera('out') },

@@ -24,6 +24,7 @@ export function PhoneTabs(): ReactNode {
           { value: 'cluster', children: 'Cluster' },
           { value: 'lesson', children: <>Lesson {hasNews && <small>updated</small>}</> },
           { value: 'terminal', children: 'Terminal' },
+          { value: 'browser', children: 'Browser' },
         ]}
         chosen={tab}
         choose={(next) => {

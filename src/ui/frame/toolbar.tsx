@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
+import { BrowserToggle } from '../browser/toggle.tsx';
 import { FaultTools } from '../palette/fault-tools.tsx';
 import { useGuide, useHidesCluster } from '../stores/guide.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
+import { useIsPhone } from '../widgets/panes/phone.ts';
 import { BeliefSwitch, ModeSwitch } from './bar/switches.tsx';
 import css from './stage.module.css';
 
@@ -10,6 +12,7 @@ const Tray = late(async () => (await import('../builder/tray.tsx')).Tray);
 /** The picture's own toolbar: its views, the faults, and the builder's parts. */
 export function Toolbar(): ReactNode {
   const hasTray = useGuide((guide) => guide.tray !== undefined);
+  const isPhone = useIsPhone();
   if (useHidesCluster()) return null;
   return (
     <nav className={css.toolbar} aria-label="toolbar">
@@ -18,6 +21,7 @@ export function Toolbar(): ReactNode {
           <ModeSwitch />
           <BeliefSwitch />
           <FaultTools />
+          {!isPhone && <BrowserToggle />}
         </div>
       </Boundary>
       <Boundary part="The tray of parts">{hasTray && <Tray />}</Boundary>

@@ -10,13 +10,14 @@ const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief'
 const RECORDS: readonly RightTab[] = ['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'];
 
 export type SharedView = Partial<
-  Pick<ViewState, 'mode' | 'inside' | 'tab' | 'right' | 'selected' | 'asked' | 'diagram' | 'charts'>
+  Pick<ViewState, 'mode' | 'inside' | 'tab' | 'right' | 'selected' | 'asked' | 'diagram' | 'charts' | 'browser'>
 >;
 
-export function viewJson({ mode, inside, tab, right, selected, asked, diagram, charts }: SharedView): JsonObject {
+export function viewJson(view: SharedView): JsonObject {
+  const { mode, inside, tab, right, selected, asked, diagram, charts } = view;
   // The copy has no undefined members.
   const copy: JsonObject = JSON.parse(JSON.stringify({ mode, inside, tab, right, selected, asked, diagram, charts }));
-  return copy;
+  return view.browser ? { ...copy, browser: true } : copy;
 }
 
 /** Leaves out what this version does not know. A view never keeps a run from opening. */
@@ -29,6 +30,7 @@ export function parseView(view: JsonObject = {}): SharedView {
     ...(tab && { tab }),
     ...(right && { right }),
     ...(isText(view['charts']) && { charts: view['charts'] }),
+    ...(view['browser'] === true && { browser: true }),
     inside: parseInside(view['inside']),
     selected: parseTarget(view['selected']),
     asked: parseQuestion(view['asked']),

@@ -92,6 +92,8 @@ export interface ViewState {
   readonly details?: boolean;
   /** The timeline shows the charts that these words choose (`choiceOf`). */
   readonly charts?: string | undefined;
+  /** The browser is open beside the map. A phone always has its tab. */
+  readonly browser?: boolean;
   readonly drag?: Drag | undefined;
   readonly pull?: Pull | undefined;
   readonly carried?: Carried | undefined;

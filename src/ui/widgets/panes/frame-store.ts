@@ -141,6 +141,7 @@ function useScene(): Scene {
   const isWork = useScreen((screen) => screen.isWork);
   const hasLesson = useGuide((guide) => guide.isOpen);
   const hasInspector = useHasInspector();
+  const hasBrowser = useView((view) => view.browser === true);
   const side = useView((view): Scene['side'] =>
     isWork && view.edited ? 'editor' : !isWork || view.isSplit ? 'records' : undefined,
   );
@@ -150,7 +151,7 @@ function useScene(): Scene {
   const hidesCluster = useHidesCluster();
   const charts = useView((view) => view.charts);
   return useMemo(
-    () => ({ isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, hidesCluster, charts }),
-    [isWork, hasLesson, hasInspector, side, needsHeight, hasTallPicture, hidesCluster, charts],
+    () => ({ isWork, hasLesson, hasInspector, hasBrowser, side, needsHeight, hasTallPicture, hidesCluster, charts }),
+    [isWork, hasLesson, hasInspector, hasBrowser, side, needsHeight, hasTallPicture, hidesCluster, charts],
   );
 }

@@ -2,7 +2,7 @@ import { isObject } from '../../../lib/json.ts';
 import { choiceOf, kindOf } from '../../../observe/series/choice.ts';
 
 /** The panels around the picture. `records` or `editor` is the right part of the dock. All lengths are rem. */
-export const PANELS = ['lesson', 'inspector', 'timeline', 'dock', 'records', 'editor'] as const;
+export const PANELS = ['lesson', 'inspector', 'browser', 'timeline', 'dock', 'records', 'editor'] as const;
 export type Panel = (typeof PANELS)[number];
 
 export interface Size {
@@ -26,7 +26,7 @@ export interface Choice extends Preferences {
 }
 
 /** A phone shows one of them at a time. */
-export type PhoneTab = 'cluster' | 'lesson' | 'terminal';
+export type PhoneTab = 'cluster' | 'lesson' | 'terminal' | 'browser';
 
 /** The content that needs room. */
 export interface Scene {
@@ -34,6 +34,7 @@ export interface Scene {
   readonly isWork: boolean;
   readonly hasLesson: boolean;
   readonly hasInspector: boolean;
+  readonly hasBrowser?: boolean;
   /** The pane beside the terminal. */
   readonly side: 'records' | 'editor' | undefined;
   /** The editor or the dashboard is in front. */
@@ -89,8 +90,12 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   };
   const lesson = hasLesson ? panel('lesson', Math.max(18.5, width * 0.275), 12, width / 2) : ABSENT;
   const rest = width - lesson.taken;
-  const inspector = hasInspector ? panel('inspector', Math.max(18.5, width / 4), 12, rest / 2) : ABSENT;
-  const dockWidth = isWork ? rest - inspector.taken : rest;
+  const { inspector, browser } = rightPanelsOf(
+    hasInspector ? panel('inspector', Math.max(18.5, width / 4), 12, rest / 2) : ABSENT,
+    scene.hasBrowser ? panel('browser', Math.max(19, rest * (alone ? 0.345 : 0.3)), 16, rest * 0.6) : undefined,
+  );
+  const isTall = isWork || isStacked({ inspector, browser });
+  const dockWidth = isTall ? rest - inspector.taken - browser.taken : rest;
   // The picture keeps the larger part of any further height.
   const workHeight =
     scene.hasTallPicture && side !== 'editor'
@@ -104,6 +109,7 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   return {
     lesson,
     inspector,
+    browser,
     timeline: charts > 0 ? withCharts : panel('timeline', TIMELINE.line, TIMELINE.line, height / 4),
     dock:
       charts > 0
@@ -116,12 +122,26 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   };
 }
 
+type RightPanels = Pick<Frame, 'inspector' | 'browser'>;
+
+/** The browser never collapses to a strip. An open inspector goes below it, because a third column would leave no room for the map. */
+function rightPanelsOf(inspector: PanelFrame, browser: PanelFrame | undefined): RightPanels {
+  if (browser === undefined) return { inspector, browser: ABSENT };
+  return {
+    inspector: inspector.open ? { ...inspector, taken: 0 } : inspector,
+    browser: { ...browser, open: true, taken: browser.size },
+  };
+}
+
+export const isStacked = ({ inspector, browser }: RightPanels): boolean => inspector.open && browser.open;
+
 /** From this width, a phone on its side has two columns. app.module.css has the same number. */
 const TWO_COLUMNS = 38;
 
 /** A lesson keeps part of the map next to its text and its terminal, unless the on-screen keyboard or the content needs the room. */
 export function hasMapPreview({ width, height }: Size, scene: Scene, tab: PhoneTab): boolean {
-  if (!scene.hasLesson || scene.hasTallPicture || scene.hidesCluster || tab === 'cluster') return false;
+  if (!scene.hasLesson || scene.hasTallPicture || scene.hidesCluster || tab === 'cluster' || tab === 'browser')
+    return false;
   if (tab === 'terminal' && scene.needsHeight) return false;
   return height >= (width >= TWO_COLUMNS ? 16 : 34);
 }
@@ -139,6 +159,7 @@ export function phoneFrameOf(room: Size, { work }: Choice, scene: Scene, tab: Ph
   return {
     lesson: panel(tab === 'lesson'),
     inspector: panel(showsMap && scene.hasInspector, Math.max(12, height * 0.42)),
+    browser: panel(tab === 'browser'),
     timeline: panel(tab === 'cluster' && hasTimeline, charts || TIMELINE.line),
     dock: panel(tab === 'terminal'),
     records: ABSENT,

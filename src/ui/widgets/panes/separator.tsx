@@ -1,6 +1,7 @@
 import { useMove } from '@react-aria/interactions';
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
-import { useView } from '../../session/use-run.ts';
+import { useRun } from '../../session/use-run.ts';
+import { closeBrowser } from './browser-pane.ts';
 import { STRIP, type Panel, type PanelFrame } from './frame.ts';
 import { openPanel, remNow, resizePanel } from './frame-store.ts';
 import css from './frame.module.css';
@@ -9,6 +10,7 @@ import css from './frame.module.css';
 const SIDES: Readonly<Record<Panel, { readonly name: string; readonly edge: 'left' | 'right' | 'top' }>> = {
   lesson: { name: 'Lesson', edge: 'right' },
   inspector: { name: 'Inspector', edge: 'left' },
+  browser: { name: 'Browser', edge: 'left' },
   records: { name: 'Records', edge: 'left' },
   editor: { name: 'Editor', edge: 'left' },
   dock: { name: 'Terminal', edge: 'top' },
@@ -31,9 +33,10 @@ export function Separator({ panel, frame, label }: SeparatorProps): ReactNode {
   const { open, size, least, most } = frame;
   const drag = useRef({ from: 0, pixels: 0, isClick: false });
   const resize = (to: number): void => resizePanel(panel, Math.min(most, Math.max(least, to)));
-  const set = useView((view) => view.set);
+  const run = useRun();
   const setOpen = (to: boolean): void => {
-    if (panel === 'timeline') set({ charts: undefined });
+    if (panel === 'browser') return closeBrowser(run);
+    if (panel === 'timeline') run.view.getState().set({ charts: undefined });
     openPanel(panel, to);
   };
   const { moveProps } = useMove({
