@@ -43,6 +43,8 @@ export interface ComponentAction extends ObjectName {
 export interface VisitorAction {
   readonly by: 'visitor';
   readonly url: string;
+  /** The request comes from the laptop's browser instead. */
+  readonly browser?: true;
 }
 
 /** A worker of the browser ended, and its processes with it. */
@@ -95,7 +97,7 @@ export function sentenceOf(action: Action, about?: ObjectName): Sentence {
     case 'input':
       return { who: 'you', does: `sent an input to ${action.process}` };
     case 'visitor':
-      return { who: 'a visitor', does: 'opened', code: action.url };
+      return { who: action.browser ? 'your browser' : 'a visitor', does: 'opened', code: action.url };
     case 'browser':
       return { who: 'the browser', does: `lost the thread of ${action.worker}: ${action.reason}` };
     case 'component': {

@@ -19,7 +19,7 @@ import {
 import { foldMemberName, foldNodeName, machineOf } from './node-names.ts';
 
 /** Parts of the world that panels watch for changes. */
-export type Slice = 'machines' | 'raft' | 'objects' | 'pods' | 'faults' | 'beliefs' | 'tables' | 'traffic';
+export type Slice = 'machines' | 'raft' | 'objects' | 'pods' | 'faults' | 'beliefs' | 'tables' | 'traffic' | 'browser';
 
 const KEPT_ENTRIES = 2_000;
 
@@ -74,6 +74,9 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   visitors: true,
   internet: true,
   usage: true,
+  'browser.state': true,
+  'browser.loading': true,
+  'browser.loaded': true,
 };
 
 /** Applies one record to the world and returns the changed part. */
@@ -113,6 +116,7 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
       return 'traffic';
     case 'note':
       if (event.note.type === 'route') return 'traffic';
+      if (event.note.type.startsWith('browser.')) return 'browser';
       if (event.note.type !== 'internet') return foldNote(world, event.at, event.source, event.note);
       foldVisit(world, event, event.note);
       return 'traffic';

@@ -21,13 +21,14 @@ import { overwriteBy, type Overwrite } from './fold-raft.ts';
 import { keepCause, MAX_VISITS } from './kept-causes.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createLoadHistory, keepLoad, type LoadHistory } from './load-history.ts';
+import { createBrowserHistory, foldBrowser, type BrowserHistory } from './page-loads.ts';
 import { createRing, push, type Ring } from './ring.ts';
 import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
 import { foldTrips, type Trip } from './trips.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
 
 /** The recorded past, one list for each kind of record. Old records are dropped. */
-export interface History extends FailureHistory, KeptRecords, LoadHistory {
+export interface History extends BrowserHistory, FailureHistory, KeptRecords, LoadHistory {
   readonly revisions: Ring<Revision>;
   /** Several objects can have a key, one after another. `writesOf` tells them apart. */
   readonly byKey: Map<string, Revision[]>;
@@ -140,6 +141,7 @@ export const MAX_BUCKETS = 20_000;
 
 export function createHistory(): History {
   return {
+    ...createBrowserHistory(),
     ...createFailureHistory(),
     ...createKeptRecords(),
     ...createLoadHistory(),
@@ -236,6 +238,10 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     case 'etcd.start':
     case 'etcd.restored':
       return foldApply(history, world, event, note);
+    case 'browser.state':
+    case 'browser.loading':
+    case 'browser.loaded':
+      return foldBrowser(history, world, event.at, note);
     case 'schedule': {
       const { type: _, ...decision } = note;
       const before = history.schedules.get(note.uid) ?? [];

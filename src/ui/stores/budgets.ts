@@ -1,4 +1,5 @@
 // Each store of history has a limit of records. Records can be large, so a store also has a budget of bytes.
+import type { LoadResult } from '../../sim/browser-notes.ts';
 import type { DialRecord, TraceEvent } from '../../sim/trace.ts';
 import { forgetVersions, type History, type OutputLine } from '../../observe/model/history.ts';
 import type { Ring } from '../../observe/model/ring.ts';
@@ -16,6 +17,7 @@ export const BUDGETS = {
   schedules: 16 * MB,
   outputs: 8 * MB,
   answers: 2 * MB,
+  pages: 16 * MB,
 } as const;
 
 /** A sweep looks at all stores, so it happens once for this many new bytes. */
@@ -36,6 +38,7 @@ export function bytesOf(event: TraceEvent): number {
   if (event.kind !== 'note') return RECORD_BYTES;
   const { note } = event;
   if (note.type === 'etcd.apply') return RECORD_BYTES + total(note.changes, bytesOfWrite);
+  if (note.type === 'browser.loaded') return bytesOfPage(note.result);
   if (note.type === 'schedule') return bytesOfSchedule(note);
   return RECORD_BYTES + (note.type === 'internet' ? (note.body?.length ?? 0) : 0);
 }
@@ -57,6 +60,8 @@ export function sweep(history: History, world: World): void {
   for (const [uid] of beyond([...history.schedules], ([, all]) => total(all, bytesOfSchedule), BUDGETS.schedules))
     history.schedules.delete(uid);
   fitRing(history.answers, ({ body = '' }) => body.length, BUDGETS.answers);
+  for (const [key] of beyond([...history.pages], ([, page]) => bytesOfPage(page), BUDGETS.pages))
+    history.pages.delete(key);
   fitOutputs([...outputs.values()]);
 }
 
@@ -86,6 +91,11 @@ const bytesOfWrite = ({ value = '' }: { readonly value?: string }): number => RE
 const bytesOfDial = ({ rules }: Pick<DialRecord, 'rules'>): number => 2 * RECORD_BYTES * (1 + rules.length);
 const bytesOfLine = ({ text }: { readonly text: string }): number => RECORD_BYTES + text.length;
 const bytesOfSchedule = ({ verdicts }: Pick<Schedule, 'verdicts'>): number => RECORD_BYTES * (1 + 3 * verdicts.length);
+
+function bytesOfPage(result: LoadResult): number {
+  if (result.kind === 'page') return RECORD_BYTES + result.html.length + result.text.length;
+  return RECORD_BYTES + (result.kind === 'text' ? result.text.length : 0);
+}
 
 function total<T>(items: readonly T[], sizeOf: (item: T) => number): number {
   let sum = 0;

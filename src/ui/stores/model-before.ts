@@ -123,6 +123,7 @@ function ownHistory(model: Model, journal: Journal, last: Micros): History {
     ...past,
     causes: new Map([...parent.causes].filter(([, { at }]) => at <= last)),
     joins: new Map(parent.joins),
+    pages: pagesOf(past),
     byRevision: new Map([...parent.byRevision].filter(([, [write]]) => write !== undefined && write.at <= last)),
     chains,
     commandFailures: commandFailuresAt(parent.commandFailures, chains, last),
@@ -131,6 +132,17 @@ function ownHistory(model: Model, journal: Journal, last: Micros): History {
     trips: tripsAt(model, last),
     visits: visitsAt(past.visits, journal, last),
   };
+}
+
+/** The pages of a history's own loads, in the order of their last load. */
+function pagesOf({ pageLoads, pages }: History): History['pages'] {
+  const own: History['pages'] = new Map();
+  for (const { page } of pageLoads.items) {
+    const result = pages.get(page);
+    own.delete(page);
+    if (result !== undefined) own.set(page, result);
+  }
+  return own;
 }
 
 /** Later records change a trip. So the connections that have some are read again from the journal. */

@@ -69,7 +69,7 @@ export function neighbour(live: Model, at: Micros, step: 1 | -1): Micros | undef
  * these maps are shared.
  */
 export function historyAt(history: History, at: Micros): History {
-  const { causes, joins, byRevision, chains, commandFailures } = history;
+  const { causes, joins, byRevision, chains, commandFailures, pages } = history;
   const byKey = once(() => cutLists(history.byKey, at));
   const schedules = once(() => cutLists(history.schedules, at));
   const lifecycles = once(() => cutLists(history.lifecycles, at));
@@ -80,6 +80,9 @@ export function historyAt(history: History, at: Micros): History {
     byRevision,
     chains,
     commandFailures,
+    pages,
+    browserStates: cut(history.browserStates, at),
+    pageLoads: cut(history.pageLoads, at),
     autoscalings: cutLists(history.autoscalings, at),
     revisions: cut(history.revisions, at),
     messages: cut(history.messages, at),

@@ -136,6 +136,7 @@ const NO_TICKS: Ticks = {
   beliefs: 0,
   tables: 0,
   traffic: 0,
+  browser: 0,
 };
 
 export const NO_STATUS: SessionStatus = {
@@ -186,6 +187,7 @@ const EVERYTHING: ReadonlySet<Slice> = new Set([
   'beliefs',
   'tables',
   'traffic',
+  'browser',
 ] as const);
 
 /** A jump in time counts as many ticks, so that panels with a slow tick redraw, too. */
