@@ -1,6 +1,9 @@
 import { expect, test } from '@playwright/test';
+import { FRAME_SCRIPT_HASH } from '../src/ui/browser/page-frame/script-hash.ts';
 import { booted, choose, expectSpeed, openCluster } from './cluster-page.ts';
 import { serveDist } from './serve-dist.ts';
+
+const SCRIPT_POLICY = `script-src 'self' ${FRAME_SCRIPT_HASH} 'wasm-unsafe-eval';`;
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -19,7 +22,7 @@ test('any server can serve the page from any folder, and its policy still applie
     await page.goto(served.url);
     await expectSpeed(page, '1×');
     const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
-    expect(policy).toContain("script-src 'self' 'wasm-unsafe-eval';");
+    expect(policy).toContain(SCRIPT_POLICY);
     expect(policy).not.toContain("'unsafe-eval'");
     await page.getByRole('tab', { name: 'Editor' }).click();
     await expect(page.locator('.monaco-editor .view-line').first()).toBeVisible();
@@ -77,10 +80,10 @@ test('our own server sends the policy as a header for the page and its workers',
   const html = await request.get('./');
   expect(html.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
   expect(html.headers()['cache-control']).toBe('no-store');
-  expect(html.headers()['content-security-policy']).toContain("script-src 'self' 'wasm-unsafe-eval';");
+  expect(html.headers()['content-security-policy']).toContain(SCRIPT_POLICY);
   await openCluster(page, '#controlPlanes=1&workers=1&placement=workers');
   for (const url of new Set(page.workers().map((worker) => worker.url()))) {
     const script = await request.get(url);
-    expect(script.headers()['content-security-policy'], url).toContain("script-src 'self' 'wasm-unsafe-eval';");
+    expect(script.headers()['content-security-policy'], url).toContain(SCRIPT_POLICY);
   }
 });

@@ -5,6 +5,7 @@ import { basename, extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'vite';
 import { CONTENTS_ID, SINGLE_FILE } from '../../src/lib/carried-contents.ts';
+import { FRAME_SCRIPT_HASH } from '../../src/ui/browser/page-frame/script-hash.ts';
 import { root } from '../setup.mjs';
 
 /** The archive is split into this many elements, so that the loader can show progress while the file downloads. */
@@ -79,7 +80,7 @@ function policyOf(indexHtml, scripts) {
   const [, hosts] = /connect-src 'self' ([^;]+)/.exec(indexHtml);
   return [
     "default-src 'none'",
-    `script-src ${hashes.join(' ')} blob: data: 'wasm-unsafe-eval'`,
+    `script-src ${hashes.join(' ')} ${FRAME_SCRIPT_HASH} blob: data: 'wasm-unsafe-eval'`,
     "style-src 'unsafe-inline'",
     'img-src data: blob:',
     'font-src data:',

@@ -3,6 +3,7 @@
 import { must } from '../../lib/assert.ts';
 import { CONTENTS_ID } from '../../lib/carried-contents.ts';
 import type { FileRuntime, PageFile } from '../base/single-file.ts';
+import { FRAME_SCRIPT_HASH } from '../browser/page-frame/script-hash.ts';
 import { hostPolicyProblem } from './host-policy.ts';
 import { blobImporter, blobUrl, memoize, type Files } from './modules.ts';
 import { serveFiles, startWorker, workerClass } from './workers.ts';
@@ -60,7 +61,7 @@ function createRuntime(files: Files, loader: string): FileRuntime {
 /** The file's policy allows scripts from data URLs for `dataImporter`. On a web server, where a login is at stake, a second one forbids them. */
 function tightenPolicy(): void {
   if (location.protocol === 'file:') return;
-  const content = "script-src blob: 'wasm-unsafe-eval'; worker-src blob:";
+  const content = `script-src ${FRAME_SCRIPT_HASH} blob: 'wasm-unsafe-eval'; worker-src blob:`;
   document.head.append(
     Object.assign(document.createElement('meta'), { httpEquiv: 'Content-Security-Policy', content }),
   );

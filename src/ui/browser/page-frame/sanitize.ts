@@ -1,0 +1,59 @@
+// Removes everything from a page that could run or load something. The frame's policy is the second line of defence.
+import createPurifier, { type Config } from 'dompurify';
+import { sanitizeCss } from './sanitize-css.ts';
+
+const CONFIG = {
+  WHOLE_DOCUMENT: true,
+  USE_PROFILES: { html: true, svg: true },
+  FORBID_TAGS: ['audio', 'video', 'source', 'track', 'template', 'animatecolor', 'animatemotion', 'animatetransform'],
+  FORBID_ATTR: ['srcset', 'poster', 'download', 'autofocus', 'accesskey'],
+  ADD_ATTR: ['form', 'formmethod', 'formnovalidate', 'text', 'link', 'vlink', 'alink'],
+  // This would remove common field names, such as "name" and "title". The frame's script copes with clobbering itself.
+  SANITIZE_DOM: false,
+} satisfies Config;
+
+/** The frame's script reads these, and a link's address, from `data-kubarium-*`, which the real browser ignores. */
+const TARGETS = ['action', 'formaction'];
+const SOURCES = ['src', 'background', 'href', 'xlink:href'];
+/** Besides `style`, SVG's presentation attributes hold CSS. */
+const CSS_ATTRIBUTE = /^(style|fill|stroke|filter|mask|clip-path|cursor|marker.*)$/;
+
+// Hooks belong to an instance, so this one is private.
+const purifier = createPurifier();
+
+purifier.addHook('uponSanitizeElement', (node, { tagName }) => {
+  if (tagName === 'style') node.textContent = sanitizeCss(node.textContent ?? '');
+});
+
+purifier.addHook('beforeSanitizeAttributes', (element) => {
+  if (!(element instanceof Element)) return;
+  for (const { name, value } of [...element.attributes]) {
+    if (CSS_ATTRIBUTE.test(name)) element.setAttribute(name, sanitizeCss(value));
+    else if (isTarget(element, name)) {
+      element.setAttribute(`data-kubarium-${name.replace('xlink:', '')}`, value);
+      element.removeAttribute(name);
+    } else if (SOURCES.includes(name) && !isLocal(name, value)) element.removeAttribute(name);
+  }
+});
+
+purifier.addHook('afterSanitizeAttributes', (element) => {
+  if (!(element instanceof Element)) return;
+  // With an address, a link can be focused and matches :link. This one leads nowhere, even in a new tab.
+  if (isLink(element) && element.hasAttribute('data-kubarium-href')) element.setAttribute('href', 'about:blank');
+  if (!['input', 'textarea', 'select'].includes(element.localName)) return;
+  // Submitted fields become part of the run, so the real browser mustn't offer the user's own data or files.
+  element.setAttribute('autocomplete', 'off');
+  if (element instanceof HTMLInputElement && element.type === 'file') element.disabled = true;
+});
+
+const isLink = ({ localName }: Element): boolean => localName === 'a' || localName === 'area';
+
+function isTarget(element: Element, attribute: string): boolean {
+  return attribute.endsWith('href') ? isLink(element) : TARGETS.includes(attribute);
+}
+
+function isLocal(attribute: string, url: string): boolean {
+  return /^data:image\//i.test(url) || (attribute.endsWith('href') && url.startsWith('#'));
+}
+
+export const sanitizePage = (html: string): string => purifier.sanitize(html, CONFIG);
