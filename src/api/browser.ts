@@ -1,4 +1,5 @@
 // The laptop's browser: what a user can do with it, and how it words a failure. `sim/browser-notes.ts` has what it reports.
+import { isObject } from '../lib/json.ts';
 import type { LoadFailure } from '../sim/browser-notes.ts';
 
 /** Each of these is one input of the run. Recordings store them, so their fields can't change. */
@@ -20,6 +21,38 @@ export type BrowserInput =
   | { readonly do: 'login'; readonly user: string; readonly password: string }
   /** Continues despite the certificate that the browser has just rejected. */
   | { readonly do: 'trust' };
+
+/** Recordings are untrusted. Returns undefined for anything that isn't an input. */
+export function parseBrowserInput(value: unknown): BrowserInput | undefined {
+  if (!isObject(value)) return undefined;
+  const { url, href, on, user, password } = value;
+  switch (value['do']) {
+    case 'open':
+      return typeof url === 'string' ? { do: 'open', url } : undefined;
+    case 'follow':
+      return typeof href === 'string' ? { do: 'follow', href } : undefined;
+    case 'submit':
+      return parseSubmission(value);
+    case 'back':
+    case 'reload':
+    case 'trust':
+      return { do: value['do'] };
+    case 'repeat':
+      return typeof on === 'boolean' ? { do: 'repeat', on } : undefined;
+    case 'login':
+      return typeof user === 'string' && typeof password === 'string' ? { do: 'login', user, password } : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function parseSubmission({ action, method, fields }: Readonly<Record<string, unknown>>): BrowserInput | undefined {
+  if (typeof action !== 'string' || (method !== 'GET' && method !== 'POST')) return undefined;
+  return Array.isArray(fields) && fields.every(isField) ? { do: 'submit', action, method, fields } : undefined;
+}
+
+const isField = (field: unknown): field is [string, string] =>
+  Array.isArray(field) && field.length === 2 && field.every((part) => typeof part === 'string');
 
 /** The codes are Chromium's, so students can search for them. Kubarium's own limits have none. */
 export const FAILURE_CODES: Readonly<Partial<Record<LoadFailure, string>>> = {

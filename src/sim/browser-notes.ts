@@ -66,6 +66,8 @@ export interface LoginResult {
 export interface FailureResult {
   readonly kind: 'failure';
   readonly reason: LoadFailure;
+  /** A sentence that names the exceeded limit or the unsupported content type. */
+  readonly detail?: string;
   /** The server's certificate, if the browser doesn't trust it. */
   readonly certificate?: UntrustedCertificate;
 }

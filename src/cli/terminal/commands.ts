@@ -17,6 +17,7 @@ import type { TerminalRequest } from './messages.ts';
 /** The commands of one terminal on the laptop. */
 export function laptopCommands(laptop: Laptop): CommandTable {
   const installation: Installation = { server: laptop.server, configPath: LAPTOP_CONFIG, cache: laptop.cache };
+  const open = lateCommand(async () => (await import('./browser/open.ts')).open(laptop));
   return {
     ...operatorCommands(() => installation, sshClient(laptop)),
     ...DATABASE_CLIENTS,
@@ -57,10 +58,12 @@ export function laptopCommands(laptop: Laptop): CommandTable {
     },
     kind: lateCommand(async () => (await import('./minikube.ts')).kind(laptop)),
     minikube: lateCommand(async () => (await import('./minikube.ts')).minikube(laptop)),
+    open,
     'ssh-add': sshKeys,
     'ssh-agent': sshKeys,
     'stand-in': lateCommand(async () => (await import('./stand-in.ts')).standIn),
     visit,
+    'xdg-open': open,
   };
 }
 

@@ -1,3 +1,4 @@
+import { parseBrowserInput, type BrowserInput } from '../../api/browser.ts';
 import { isObject } from '../../lib/json.ts';
 import type { EditedFile, VimWrite } from '../../unix/editor.ts';
 import type { Prompt } from '../../unix/terminal/messages.ts';
@@ -13,6 +14,8 @@ export type TerminalInput =
   | { readonly session: number; readonly kind: 'line' | 'stdin'; readonly text: string }
   /** The editor saved a file; `path` is relative to the home directory or absolute. */
   | { readonly session: number; readonly kind: 'file'; readonly path: string; readonly text: string }
+  /** The laptop's browser runs in the terminals' process, because it shares their files. It has no use for the session. */
+  | { readonly session: number; readonly kind: 'browser'; readonly input: BrowserInput }
   /** The answer to a request of a program. */
   | { readonly session: number; readonly kind: 'answer'; readonly text?: string; readonly write?: VimWrite };
 
@@ -60,6 +63,10 @@ export function parseInput(json: string): TerminalInput | undefined {
       return typeof text === 'string' ? { session, kind, text } : undefined;
     case 'file':
       return typeof text === 'string' && typeof path === 'string' ? { session, kind, path, text } : undefined;
+    case 'browser': {
+      const input = parseBrowserInput(value['input']);
+      return input && { session, kind, input };
+    }
     case 'answer':
       if (typeof text !== 'string') return { session, kind };
       if (!isObject(write) || typeof write['name'] !== 'string') return { session, kind, text };

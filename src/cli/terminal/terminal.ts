@@ -3,6 +3,7 @@ import { Ports } from '../../api/ports.ts';
 import { argvOf, parseFlags } from '../../lib/flags.ts';
 import type { Program } from '../../sim/env.ts';
 import { FileSystem, resolvePath } from '../../unix/file-system.ts';
+import type { Browser } from './browser/browser.ts';
 import { machinesFrom } from './commands.ts';
 import { parseInput } from './messages.ts';
 import { samplesFor } from './samples/index.ts';
@@ -22,6 +23,7 @@ export const terminal: Program = (env) => {
   const files = Object.entries(samples).map(([name, text]) => [`${HOME}/${name}`, text] as const);
   const fs = new FileSystem(env.disk, '', new Map(files), []);
   fs.makeDirectory(`${HOME}/.kube`);
+  let browser: Browser | undefined;
   const laptop: Laptop = {
     env,
     fs,
@@ -29,6 +31,10 @@ export const terminal: Program = (env) => {
     machines,
     etcdEndpoints: etcdEndpoints(machines),
     cache: new Map(),
+    browser: async () => {
+      const { Browser } = await env.load(() => import('./browser/browser.ts'));
+      return (browser ??= new Browser(env, fs));
+    },
   };
   const sessions = new Map<number, ShellSession>();
   const sessionOf = (id: number): ShellSession => {
@@ -53,6 +59,8 @@ export const terminal: Program = (env) => {
         return sessionOf(input.session).interrupt();
       case 'file':
         return save(fs, resolvePath(HOME, input.path), input.text);
+      case 'browser':
+        return env.spawn(async () => (await laptop.browser()).handle(input.input));
       case 'answer':
         return sessionOf(input.session).answered({ text: input.text, write: input.write });
     }

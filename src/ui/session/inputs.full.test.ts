@@ -84,6 +84,17 @@ const MADE: Readonly<Record<keyof typeof inputs | 'lost worker' | 'real client',
       inputs.visit({ url: 'http://10.0.0.21:30080/' }),
       inputs.visit({ url: 'http://shop.example/', every: 1000, resolve: 'shop.example:80:10.0.0.21' }),
     ),
+    browser: send(
+      inputs.browser({ do: 'open', url: 'kubernetes.io' }),
+      inputs.browser({ do: 'repeat', on: true }),
+      inputs.browser({ do: 'follow', href: '/docs/' }),
+      inputs.browser({ do: 'submit', action: '', method: 'POST', fields: [['q', 'a b']] }),
+      inputs.browser({ do: 'open', url: 'https://10.0.0.11:6443/version' }),
+      inputs.browser({ do: 'trust' }),
+      inputs.browser({ do: 'login', user: 'ada', password: 'secret' }),
+      inputs.browser({ do: 'back' }),
+      inputs.browser({ do: 'reload' }),
+    ),
     stopVisits: send(inputs.stopVisits('all')),
     fault: async (session) => {
       // A running cluster still has its power when the next command is checked.

@@ -1,3 +1,4 @@
+import type { BrowserInput } from '../../api/browser.ts';
 import { Internet, type Visit } from '../../api/visitors.ts';
 import { Dashboard, gatewayInputText, type GatewayInput } from '../../api/protocols/gateway.ts';
 import type { TerminalInput, VimWrite } from '../../cli/terminal/messages.ts';
@@ -28,6 +29,7 @@ export const inputs = {
   /** The answer to what a program in the terminal asked of the page. */
   answer: (session: number, answer: string | undefined, write?: VimWrite): InputAction =>
     terminal({ session, kind: 'answer', ...(answer === undefined ? {} : { text: answer }), ...(write && { write }) }),
+  browser: (input: BrowserInput): InputAction => terminal({ session: 0, kind: 'browser', input }),
   /** A request of the dashboard, or its end. */
   request: (input: GatewayInput): InputAction => ({
     kind: 'text',

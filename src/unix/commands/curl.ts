@@ -5,7 +5,7 @@ import { RpcFailure, type HttpResponse } from '../../sim/net/http.ts';
 import { readAll, Pipe } from '../pipe.ts';
 import type { Command, Task } from '../task.ts';
 import { cipherOf, fetchUrl, headerLines, headText, redirectOf, tellOfMissingFile, type Fetch } from './fetch.ts';
-import { findSite } from './find-host.ts';
+import { findSite, loopbackFor } from './find-host.ts';
 import { parseOptions, withLetters, type Options } from './options.ts';
 import { givenHeaders } from './wget.ts';
 import { checked } from './usage/checked.ts';
@@ -264,7 +264,7 @@ class Transfer {
   async #request(url: Url, method: string, body: string | undefined): Promise<HttpResponse> {
     const { values, repeated } = this.#options;
     const given = (repeated.get('&') ?? []).flatMap((option) => resolvedBy(option, url) ?? []);
-    const ip = given.at(-1) ?? (await findSite(this.#task, url.host));
+    const ip = given.at(-1) ?? loopbackFor(url.host) ?? (await findSite(this.#task, url.host));
     if (ip === undefined) throw new CurlError(6, `Could not resolve host: ${url.host}`);
     [this.#url, this.#ip, this.#port, this.#sent] = [formatUrl(url), ip, url.port, body?.length ?? 0];
     const headers = this.#headers(body);

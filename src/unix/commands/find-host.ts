@@ -3,13 +3,23 @@ import type { Task } from '../task.ts';
 import { resolverOf } from './name-lookup.ts';
 
 /** Finds the address of a host for every program: in /etc/hosts, then with the name servers of /etc/resolv.conf. */
-export async function findHost(task: Task, host: string, onUnknown?: () => Promise<void>): Promise<string | undefined> {
+export async function findHost(
+  task: Task,
+  host: string,
+  onUnknown?: () => Promise<void>,
+  onTimeout?: () => void,
+): Promise<string | undefined> {
   const known = resolveHost(task, host);
   if (known !== undefined || host === '') return known;
   const found = await task.wait(lookUpName(task.env, resolverOf(task), host));
   if (found.kind === 'unknown') await onUnknown?.();
+  if (found.kind === 'silent') onTimeout?.();
   return found.kind === 'found' ? found.records.find(({ type }) => type === 'A')?.data : undefined;
 }
+
+/** curl and browsers resolve names under `.localhost` themselves (RFC 6761). Other programs ask the name server. */
+export const loopbackFor = (host: string): string | undefined =>
+  /\.localhost\.?$/i.test(host) ? '127.0.0.1' : undefined;
 
 /** As `findHost`, for a download. A public name that our internet lacks may well exist, so the user shouldn't blame DNS. */
 export function findSite(task: Task, host: string): Promise<string | undefined> {
