@@ -5,7 +5,8 @@ import { distributionFiles } from '../../unix/distribution.ts';
 import type { Command } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { flag } from '../common/server.ts';
-import { SHELL_TOOLS, standInPage } from '../stand-in/program.ts';
+import { standInPage } from '../stand-in/page.ts';
+import { SHELL_TOOLS } from '../stand-in/program.ts';
 import { errorPage } from './error-pages.ts';
 import { html, json, portFrom, serviceImage, webService, type Page, type ServiceSpec, type Visit } from './service.ts';
 
@@ -108,7 +109,8 @@ function updateDemo(image: string): ImageContent {
     port: 80,
     routes: {
       '/data.json': () => ({ type: 'application/json', text: data }),
-      '/': ({ task }) => standInPage(task, 'Kubarium has only /data.json of this image. This page is a stand-in.'),
+      '/': ({ task, headers }) =>
+        standInPage(task, 'Kubarium has only /data.json of this image. This page is a stand-in.', headers),
     },
   };
   return {

@@ -12,6 +12,7 @@ import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { reach } from '../common/client.ts';
 import { execInPlace, untilSignalled } from '../common/server.ts';
 import { NOT_RUN, noticeOf, STAND_IN_ENTRYPOINT } from '../../oci/stand-in-notice.ts';
+import { standInPage } from './page.ts';
 import { standInPorts } from './ports.ts';
 
 /** Fails and says why. A build learns that its step was not executed. */
@@ -50,13 +51,6 @@ function ignored({ argv }: Task): string {
   return argv.length === 1 ? '' : ` It ignores the arguments ${JSON.stringify(argv.slice(1).join(' '))}.`;
 }
 
-/** The page names pod, image and tag, so that users can follow a rollout. */
-export function standInPage({ context }: Task, notice: string): string {
-  const { pod = '', image = '' } = context.workload ?? {};
-  const [, name = image, tag = 'none'] = /^([^@]*):([\w.-]+)(?:@.*)?$/.exec(image) ?? [];
-  return `${notice}\nPod: ${pod}\nImage: ${name}\nTag: ${tag}\n`;
-}
-
 /** Replaces the container's program. It gives no verdict for tests. */
 export const standIn: Command = async (task) => {
   if (!isMainProcess(task) || isTest(task)) return notRun(task);
@@ -69,21 +63,20 @@ export const standIn: Command = async (task) => {
   await task.printError(`${notice}${ignored(task)}\n`);
   const [first, ...others] = ports;
   if (first === undefined) return untilSignalled(task);
-  if (first === ANY_PORT) return serveAnyPort(task, standInPage(task, notice));
+  if (first === ANY_PORT) return serveAnyPort(task, notice);
   const listen = (port: number): Promise<number> =>
-    webService({ port, anyScheme: true, routes: { '*': standInPage(task, notice) } })(task);
+    webService({ port, anyScheme: true, routes: { '*': ({ headers }) => standInPage(task, notice, headers) } })(task);
   for (const port of others) task.env.spawn(async () => void (await listen(port)));
   return listen(first);
 };
 
 /** One stand-in of a pod answers. The others wait for its end. */
-async function serveAnyPort(task: Task, page: string): Promise<number> {
+async function serveAnyPort(task: Task, notice: string): Promise<number> {
   const { env } = task;
-  const answer: Handle = ({ request, respond }) =>
-    respond(200, request.method === 'HEAD' ? '' : page, {
-      'content-type': 'text/plain; charset=utf-8',
-      date: formatHttpDate(env.now()),
-    });
+  const answer: Handle = ({ request, respond }) => {
+    const { type, text } = standInPage(task, notice, request.headers);
+    respond(200, request.method === 'HEAD' ? '' : text, { 'content-type': type, date: formatHttpDate(env.now()) });
+  };
   let stop = (): void => {};
   const listen = (): void => {
     const server = serveHttp(env, `${env.ip}:${ANY_PORT}`, answer, {

@@ -3,11 +3,12 @@ import { formatMicroTime } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { lookUp, type Command, type Task } from '../../../unix/task.ts';
-import { json, reasonOf, webService, type ServiceSpec, type Visit } from '../../apps/service.ts';
+import { json, reasonOf, webService, type ServiceSpec, type Page, type Visit } from '../../apps/service.ts';
 import { reach } from '../../common/client.ts';
 import { execInPlace } from '../../common/server.ts';
 import { expandVariables, portsOf } from '../../stand-in/ports.ts';
-import { isMainProcess, SHELL_TOOLS, standInPage, unknownProgram } from '../../stand-in/program.ts';
+import { standInPage } from '../../stand-in/page.ts';
+import { isMainProcess, SHELL_TOOLS, unknownProgram } from '../../stand-in/program.ts';
 import type { Protocol } from './protocol.ts';
 import { PROTOCOLS } from './protocols.ts';
 
@@ -84,8 +85,8 @@ function contentOf(server: Server): ImageContent {
   return { commands: { ...SHELL_TOOLS, ...Object.fromEntries(tools), '*': start } };
 }
 
-const noConsole = ({ task }: Visit): string =>
-  standInPage(task, 'Kubarium does not simulate the web console of this server. This page is a stand-in.');
+const noConsole = ({ task, headers }: Visit): Page =>
+  standInPage(task, 'Kubarium does not simulate the web console of this server. This page is a stand-in.', headers);
 const now = ({ env }: Task): string => formatMicroTime(env.now());
 
 const about = ({ task }: Visit): object => ({
