@@ -3,13 +3,15 @@ import { parseDuration } from '../lib/duration.ts';
 import { isObject } from '../lib/json.ts';
 import { MEMORY_SIZE } from '../sim/hardware.ts';
 import type { RequestCost } from '../sim/request-cost.ts';
+import { readApplication, type Application } from './application.ts';
+import { IMAGE_SCHEMA } from './image-schema.ts';
 import type { CatalogueEntry } from './releases.ts';
 import { formatReference, manifestOf, parseReference } from './image.ts';
 import { builtEntry, type BuiltImage } from './built-image.ts';
 import { STAND_IN, STAND_IN_ENTRYPOINT } from './stand-in-notice.ts';
 
 /** An image that a user describes in a short YAML file instead of building it. */
-export interface CustomImage {
+export interface CustomImage extends Application {
   /** `registry.example.com/team/shop:1.0`. */
   readonly image: string;
   readonly ports: readonly number[];
@@ -38,20 +40,7 @@ export const CUSTOM_TYPE = 'application/vnd.kubarium.image.v1+json';
 /** The registry machine stands for every registry of the internet. It answers so if no registry has the name. */
 export const UNKNOWN_HOST = 421;
 
-export const IMAGE_FIELDS = [
-  'image',
-  'port',
-  'ports',
-  'startup',
-  'sigterm',
-  'cpu',
-  'memory',
-  'request',
-  'threads',
-  'responses',
-  'calls',
-  'login',
-];
+const IMAGE_FIELDS = Object.keys(IMAGE_SCHEMA.properties ?? {});
 export const MAX_THREADS = 256;
 const DURATION = /^\d+(?:\.\d+)?(?:ms|s|m)$/;
 const DEFAULT_MEMORY = '16Mi';
@@ -80,7 +69,9 @@ export function readCustomImage(value: unknown): CustomImage | { readonly proble
   const sigterm = fieldText(value['sigterm'] ?? 'exit');
   if (sigterm !== 'exit' && sigterm !== 'ignore' && !DURATION.test(sigterm))
     return { problem: 'sigterm must be exit, ignore or a duration such as 10s' };
-  const { responses = { '/': `${reference.path}\n` }, calls = {}, login } = value;
+  const application = readApplication(value);
+  if ('problem' in application) return application;
+  const { responses = application.routes ? {} : { '/': `${reference.path}\n` }, calls = {}, login } = value;
   if (!isObject(responses) || !isObject(calls))
     return { problem: 'responses and calls must be maps with paths as keys' };
   if (login !== undefined && !isObject(login)) return { problem: 'login must have a username and a password' };
@@ -99,6 +90,7 @@ export function readCustomImage(value: unknown): CustomImage | { readonly proble
     calls: Object.fromEntries(
       Object.entries(calls).map(([path, urls]) => [path, (Array.isArray(urls) ? urls : [urls]).map(fieldText)]),
     ),
+    ...application,
     ...(login === undefined
       ? {}
       : { login: { username: fieldText(login['username'] ?? ''), password: fieldText(login['password'] ?? '') } }),

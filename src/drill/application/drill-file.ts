@@ -3,7 +3,8 @@ import { isQuantity, quantityValue } from '../../api/quantity.ts';
 import { parseDuration } from '../../lib/duration.ts';
 import { isObject } from '../../lib/json.ts';
 import { parseUrl } from '../../lib/url.ts';
-import { fieldText, IMAGE_FIELDS, readCustomImage, type CustomImage } from '../../oci/custom-image.ts';
+import { fieldText, readCustomImage, type CustomImage } from '../../oci/custom-image.ts';
+import { BASIC_FIELDS } from '../../oci/image-schema.ts';
 import { MINUTE } from '../../sim/env.ts';
 import { FAILURE_NAMES, WARNING_IDS, type DrillFiles, type FailureName, type SourceLocation } from '../result.ts';
 import { errorAt, type AcceptEntry, type DrillSettings, type InputDocument } from './application.ts';
@@ -153,7 +154,7 @@ function describedImage(place: Place, entry: unknown): DescribedImage {
     login: _,
     port,
     ...fields
-  } = fieldsOf(place, entry, [...IMAGE_FIELDS, 'workload', 'run']);
+  } = fieldsOf(place, entry, [...Object.keys(BASIC_FIELDS), 'workload', 'run']);
   if (typeof image !== 'string') fail(place, 'image must name an image used in the manifests');
   if (workload !== undefined && typeof workload !== 'string') fail(place, 'workload must be a name');
   if (run !== 'model' && run !== 'stand-in') fail(place, 'run must be model or stand-in');

@@ -6,6 +6,7 @@ import type { Command, Task } from '../../unix/task.ts';
 import { LostNeighbour, webService, type ServiceSpec, type Visit } from '../apps/service.ts';
 import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { DEFINITION_FILE, type CustomImage } from '../../oci/custom-image.ts';
+import { routedAnswer } from './routes.ts';
 
 /** Asks the other services, then answers with the path's text or the last answer. */
 export async function describedAnswer(
@@ -51,7 +52,7 @@ export async function serveAsDescribed(
 const app: Command = async (task) => {
   const image: CustomImage = JSON.parse(task.fs.read(DEFINITION_FILE));
   return serveAsDescribed(task, image, {
-    routes: { '*': (visit) => describedAnswer(image, visit) },
+    routes: { '*': (visit) => routedAnswer(image, visit) ?? describedAnswer(image, visit) },
     log: ({ method, path }, status) => `${method} ${path} ${status}`,
   });
 };
