@@ -64,7 +64,8 @@ export async function booted(page: Page): Promise<void> {
 /** Pastes a line into the front terminal and presses Enter. `insertText` would be lost after Escape, because xterm still waits for the key-up. */
 export async function pasteLine(page: Page, line: string): Promise<void> {
   const terminal = page.locator('.xterm:visible');
-  await terminal.click();
+  // Elsewhere, the click could hit an address and open it.
+  await terminal.click({ position: { x: 1, y: (await boxOf(terminal)).height - 2 } });
   await terminal.evaluate((element, text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text/plain', text);

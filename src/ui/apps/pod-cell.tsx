@@ -5,6 +5,7 @@ import type { AppPod } from './model.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { shownLoad } from '../selectors/pod-load.ts';
 import { statusParts, symptomOf } from '../selectors/pod-status.ts';
+import { useIsAnswering } from '../session/use-browser.ts';
 import { useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
@@ -139,6 +140,7 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
         data-pods={[uid, ...others.map((other) => other.uid)].join(' ')}
         data-shape={shape}
         data-endpoint={endpoint}
+        data-answering={useIsAnswering(uid, ...others.map((other) => other.uid)) || undefined}
         data-stale={pod.stale || undefined}
       >
         <span translate="no">

@@ -7,7 +7,7 @@ import type { ViewState } from '../stores/view-store.ts';
 
 type Shared = Pick<
   ViewState,
-  'mode' | 'inside' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic' | 'details'
+  'mode' | 'inside' | 'namespaces' | 'selected' | 'tab' | 'belief' | 'believer' | 'allTraffic' | 'details' | 'browser'
 >;
 
 interface TeacherLook {
@@ -33,13 +33,14 @@ export function lookOf({ view, trace }: Run, withView: boolean): Look {
     believer,
     allTraffic = false,
     details = false,
+    browser = false,
   } = view.getState();
   const shown = trace.getState();
   const at = isPast(shown) ? { at: shown.status.now } : {};
   return {
     veil,
     hidesCluster,
-    view: { mode, inside, namespaces, selected, tab, belief, believer, allTraffic, details },
+    view: { mode, inside, namespaces, selected, tab, belief, believer, allTraffic, details, browser },
     ...at,
   } satisfies TeacherLook;
 }

@@ -25,6 +25,8 @@ export interface Embedded {
   readonly about: string | undefined;
   /** `off`, or words for `choiceOf`. Undefined: the source chooses. */
   readonly charts: string | undefined;
+  /** The browser stands beside the view. Undefined: the source chooses. */
+  readonly browser: boolean | undefined;
 }
 
 /** Throws an error that names the cause. */
@@ -34,10 +36,14 @@ export async function readAddress({ search, hash }: Address): Promise<Embedded> 
   if (view !== undefined && !isEmbedView(view))
     throw new Error(`view must be one of ${Object.keys(EMBED_VIEWS).join(', ')}: got ${view}`);
   const charts = checkedChoice(words.get('charts') ?? '') || undefined;
+  const browser = words.get('browser');
+  if (browser !== null && browser !== 'on' && browser !== 'off')
+    throw new Error(`browser must be on or off: got ${browser}`);
   return {
     ...(await readSource(new URLSearchParams(hash.slice(1)))),
     view,
     charts,
+    browser: browser === null ? undefined : browser === 'on',
     inside: insideOfAddress(words),
     about: words.get('about') ?? undefined,
   };

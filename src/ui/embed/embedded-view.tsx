@@ -3,6 +3,7 @@ import app from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { NoticeArea, Notices } from '../widgets/notice-area.tsx';
 import keeping from '../widgets/keeping.module.css';
+import { BrowserSlot, useBrowserAfterCommands } from '../browser/slot.tsx';
 import { Toast } from '../frame/notices.tsx';
 import { Transport } from '../frame/bar/transport.tsx';
 import { Stage } from '../frame/stage.tsx';
@@ -39,6 +40,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   const showsMap = view === 'map' || view === 'apps';
   const hasStory = showsMap || view === 'lanes' || view === 'charts';
   const hasCharts = useView((state) => state.charts !== undefined);
+  const hasBrowser = useHasBrowser(embedded, isReady, showsMap);
   const inspector = hasSelection && hasStory && (
     <Boundary part="The inspector" area="inspector">
       <Inspector isEmbedded />
@@ -54,6 +56,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
       className={`${css.embed} ${hasLesson ? css.lesson : ''} ${inspector ? css.beside : ''}`}
       data-view={view}
       data-charts={hasCharts}
+      data-browser={hasBrowser || undefined}
     >
       <Boundary part="The bar" area="bar">
         <Bar embedded={embedded} isReady={isReady} />
@@ -70,6 +73,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
           <LessonParts />
         </Boundary>
       )}
+      {hasBrowser && <BrowserSlot isPlain={!hasStory} />}
       {inspector}
       {hasStory && (
         <Boundary part="The story" area="story">
@@ -94,6 +98,14 @@ function chooseCharts(run: Run, { view = 'map', charts }: Embedded): void {
   const { charts: own, set } = run.view.getState();
   const words = charts ?? (view === 'charts' ? (own ?? 'on') : view === 'map' || view === 'apps' ? own : undefined);
   set({ charts: words === 'off' ? undefined : words });
+}
+
+/** The address wins over the source, whose own choice applies only beside the map. */
+function useHasBrowser({ browser }: Embedded, isReady: boolean, showsMap: boolean): boolean {
+  const { set } = useRun().view.getState();
+  useBrowserAfterCommands();
+  useEffect(() => (browser === undefined ? undefined : set({ browser })), [set, browser, isReady]);
+  return useView((view) => view.browser === true) && (browser ?? showsMap);
 }
 
 /** Leaves an open one alone, because the viewer may be stepping through it. */

@@ -1,6 +1,7 @@
 import { type CSSProperties, type ReactNode } from 'react';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { Bar } from './bar/bar.tsx';
+import { BrowserSlot, useBrowserAfterCommands } from '../browser/slot.tsx';
 import { Dock } from './dock/dock.tsx';
 import { FollowButton, FollowSteps } from '../follow/follow.tsx';
 import { Stage } from './stage.tsx';
@@ -25,7 +26,6 @@ import { useVisitorNews } from './visitor-news.ts';
 
 // Both need the explanations, which are large. The first picture does not wait for them.
 const Inspector = late(async () => (await import('../inspector/inspector.tsx')).Inspector);
-const Browser = late(async () => (await import('../browser/browser.tsx')).Browser);
 const HeadlineBar = late(async () => (await import('../headline/headline-bar.tsx')).HeadlineBar);
 const LessonPanel = late(async () => (await import('../lessons/lesson-panel.tsx')).LessonPanel);
 const TourBar = late(async () => (await import('../tour/tour-bar.tsx')).TourBar);
@@ -34,6 +34,7 @@ const Keeping = late(async () => (await import('./keeping.tsx')).Keeping);
 export function App(): ReactNode {
   usePageCommands();
   useVisitorNews();
+  useBrowserAfterCommands();
   const dragging = useView((view) => (view.drag !== undefined && view.armed === undefined) || view.pull !== undefined);
   const selected = useView((view) => (view.selected === undefined ? undefined : targetName(view.selected)));
   const isTouring = useView((view) => view.isTouring);
@@ -66,9 +67,7 @@ export function App(): ReactNode {
       <Stage mapTools={!isTouring && <FollowButton kind="request" />} isHidden={!showsPicture} />
       {frame.browser.open && (
         <PanelBox panel="browser" frame={frame.browser}>
-          <Boundary part="The browser" area="browser">
-            <Browser />
-          </Boundary>
+          <BrowserSlot />
         </PanelBox>
       )}
       {hasInspector && (

@@ -13,6 +13,7 @@ import { isLoadError, reportUnexpected } from '../session/problems.ts';
 import { PageContext, RunContext, useRunState } from '../session/use-run.ts';
 import { Boundary, inCard, late } from '../widgets/boundary.tsx';
 import { stayAboveKeyboard, stayInVisibleFrame } from '../widgets/panes/phone.ts';
+import { PlainBrowser } from '../browser/slot.tsx';
 import { App } from './app.tsx';
 import { Pane } from './dock/pane.tsx';
 import { Toast } from './notices.tsx';
@@ -49,6 +50,7 @@ export function startPage(hub: Hub | undefined): Page {
 const TERMINAL = (
   <>
     <Pane area="terminal" hasEditor hasRecords={false} isPlain />
+    <PlainBrowser />
     <Toast />
   </>
 );

@@ -5,6 +5,7 @@ import { useRun, useRunState } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { targetId } from '../stores/view-store.ts';
+import { showBrowser } from '../widgets/panes/browser-pane.ts';
 import css from './actions.module.css';
 
 /** Buttons that change the selection. Each types its command into the terminal, so that students learn it. */
@@ -18,12 +19,15 @@ export function Actions({ target }: { readonly target: Target }): ReactNode {
   const isOpen = imageOf === targetId(target);
   return (
     <div className={css.actions} role="group" aria-label="actions">
-      {actions.buttons.map(({ label, commands }) => (
+      {actions.buttons.map(({ label, commands, opensBrowser }) => (
         <button
           key={label}
           type="button"
           title={['Types into the terminal:', ...commands].join('\n')}
-          onClick={() => runInTerminal(run, commands)}
+          onClick={() => {
+            runInTerminal(run, commands);
+            if (opensBrowser) showBrowser(run);
+          }}
         >
           {label}
         </button>

@@ -4,6 +4,7 @@ import { colourOf } from '../../observe/model/colours.ts';
 import { STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { statusText, type ShownPod } from '../selectors/pod-status.ts';
+import { useIsAnswering } from '../session/use-browser.ts';
 import { useRun } from '../session/use-run.ts';
 import type { Box } from '../stores/map-layout.ts';
 import { boxStyle, type Marks } from './marks.ts';
@@ -105,11 +106,13 @@ const Square = memo(function Square({ place, host, hasName, words, hold, colour,
   const visible = lines.map(({ text }) => text).join(' ');
   const isShortened = !title.replace(':', '').includes(visible);
   const lineHeight = Math.min(15, height / 2 - 1);
+  const isAnswering = useIsAnswering(pod.uid);
   return (
     <g
       transform={`translate(${x} ${y})`}
       className={css.pod}
       data-frame={frame}
+      data-answering={isAnswering || undefined}
       role="button"
       tabIndex={-1}
       aria-label={isShortened ? visible : title}
@@ -130,7 +133,9 @@ const Square = memo(function Square({ place, host, hasName, words, hold, colour,
           </text>{' '}
         </Fragment>
       ))}
-      {frame !== 'none' && <rect className={css.frame} x={-2} y={-2} width={width + 4} height={height + 4} rx={5} />}
+      {(frame !== 'none' || isAnswering) && (
+        <rect className={css.frame} x={-2} y={-2} width={width + 4} height={height + 4} rx={5} />
+      )}
       {hold !== undefined && <path className={css.held} data-held d={`M${width - 3} -3l5.5 9h-11z`} />}
       {isStale && <path className={css.stale} d={`M-3 3v-6h6M${width + 3} ${height - 3}v6h-6`} />}
     </g>

@@ -1,8 +1,9 @@
 // The commands behind the buttons of the page. The terminal shows them, so they are as a teacher would type them.
 import { optionsText, type Visit } from '../../api/visitors.ts';
+import { fnv1a32 } from '../../lib/fnv.ts';
 import { shellWord } from '../../lib/shell-word.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
-import { isCustomKey, objectOf, partsOfKey, readAs } from '../../observe/store/stored.ts';
+import { isCustomKey, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { nodeKeyOf } from '../../observe/model/node-names.ts';
@@ -13,6 +14,8 @@ import { GATEWAY_API } from '../../observe/selectors/gateways.ts';
 export interface Action {
   readonly label: string;
   readonly commands: readonly string[];
+  /** Its commands end with `open`. */
+  readonly opensBrowser?: true;
 }
 
 export interface Named {
@@ -43,6 +46,25 @@ export function visitCommand(visit: Visit, every = 500): string {
   return `visit ${resolve === undefined ? '' : `--resolve ${shellWord(resolve)} `}${shellWord(url)}${optionsText({ ...visit, every })}`;
 }
 
+/** The laptop's DNS doesn't know the host of an Ingress or a Gateway, so it needs a hosts entry first. */
+export function openCommands({ url, resolve }: Visit): string[] {
+  // Any name will do for a wildcard.
+  const named = (text: string): string => text.replace('*', 'www');
+  const open = `open ${shellWord(named(url))}`;
+  if (resolve === undefined) return [open];
+  const [host = '', , address] = resolve.split(':');
+  return [`echo ${shellWord(`${address} ${named(host)}`)} | sudo tee -a /etc/hosts`, open];
+}
+
+/** Each object gets its own local port, because an earlier port-forward may still be running. */
+function forwardCommands(object: Named, port: number): string[] {
+  const local = 8000 + (fnv1a32(reference(object)) % 1000);
+  return [
+    `kubectl port-forward ${reference(object)} ${local}:${port} &`,
+    `sleep 1; open ${port === 443 ? 'https' : 'http'}://localhost:${local}`,
+  ];
+}
+
 export const standInCommand = (image: string): string => `stand-in ${shellWord(image)}`;
 
 export const stopVisitsCommand = ({ url }: Visit): string => `visit stop ${shellWord(url)}`;
@@ -65,9 +87,14 @@ export function actionsOf(world: World, machines: readonly MachineInfo[], target
   const { kind, metadata } = objectOf(stored);
   if (kind === undefined || ('uid' in target && target.uid !== metadata?.uid)) return undefined;
   const object = { kind, ...partsOfKey(key) };
+  const browse = browserActions(world, machines, stored, object);
   if (isCustomKey(key)) {
     const visits = key.startsWith(GATEWAY_API) ? visitActions(world, machines, stored, object) : [];
-    return { object, buttons: [...visits, editAction({ ...object, kind: object.resource })], containers: [] };
+    return {
+      object,
+      buttons: [...visits, ...browse, editAction({ ...object, kind: object.resource })],
+      containers: [],
+    };
   }
   const own =
     kind === 'Pod'
@@ -78,12 +105,34 @@ export function actionsOf(world: World, machines: readonly MachineInfo[], target
           ? visitActions(world, machines, stored, object)
           : workloadActions(stored, object);
   const containers = ROLLED_OUT.has(kind) ? (templateOf(stored)?.containers ?? []) : [];
-  return { object, buttons: [...own, editAction(object)], containers };
+  return { object, buttons: [...own, ...browse, editAction(object)], containers };
 }
 
 const action = (label: string, ...commands: string[]): Action => ({ label, commands });
 const editAction = (object: Named): Action => action('Edit', `kubectl edit ${reference(object)}`);
 const templateOf = (stored: StoredObject): PodSpec | undefined => readAs('deployments', stored).spec?.template?.spec;
+
+function browserActions(world: World, machines: readonly MachineInfo[], stored: StoredObject, object: Named): Action[] {
+  const offer = (commands: string[]): Action[] => [{ label: 'Open in the browser', commands, opensBrowser: true }];
+  const isEntrance = [PREFIX.services, PREFIX.ingresses, GATEWAY_API].some((prefix) => stored.key.startsWith(prefix));
+  const [address] = isEntrance ? addressesOfObject(world, machines, stored.key) : [];
+  if (address !== undefined) return offer(openCommands(address));
+  const port = forwardedPort(stored);
+  return port === undefined ? [] : offer(forwardCommands(object, port));
+}
+
+/** Undefined: it can't be forwarded to. A Pod doesn't have to declare its port, so the guess is 80. */
+function forwardedPort(stored: StoredObject): number | undefined {
+  const isTcp = ({ protocol = 'TCP' }: { readonly protocol?: string | undefined }): boolean => protocol === 'TCP';
+  if (stored.key.startsWith(PREFIX.services)) {
+    const { selector, ports } = readAs('services', stored).spec ?? {};
+    return selector && ports?.find(isTcp)?.port;
+  }
+  if (!stored.key.startsWith(PREFIX.pods)) return undefined;
+  const { spec, status } = readAs('pods', stored);
+  if (status?.phase !== 'Running' || spec?.hostNetwork === true) return undefined;
+  return spec?.containers.flatMap(({ ports }) => ports ?? []).find(isTcp)?.containerPort ?? 80;
+}
 
 function podActions(stored: StoredObject, pod: Named): Action[] {
   const all = (readAs('pods', stored).spec?.containers.length ?? 0) > 1 ? ' --all-containers' : '';

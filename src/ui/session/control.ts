@@ -1,3 +1,4 @@
+import type { BrowserInput } from '../../api/browser.ts';
 import type { GatewayInput } from '../../api/protocols/gateway.ts';
 import type { Visit } from '../../api/visitors.ts';
 import type { VimWrite } from '../../cli/terminal/messages.ts';
@@ -21,6 +22,7 @@ export interface Control {
   /** Somebody on the internet opens an address, once or regularly. */
   visit(visit: Visit): Promise<boolean>;
   stopVisits(url: string): Promise<boolean>;
+  browse(input: BrowserInput): Promise<boolean>;
   /** A request of the dashboard. */
   request(input: GatewayInput): Promise<boolean>;
   file(path: string, text: string): Promise<boolean>;
@@ -50,6 +52,7 @@ export function createControl(run: RunStores, acting: (action: InputAction) => R
     endOfInput: (session) => change(inputs.eof(session)),
     visit: (visit) => change(inputs.visit(visit)),
     stopVisits: (url) => change(inputs.stopVisits(url)),
+    browse: (input) => change(inputs.browser(input)),
     request: (input) => assist(inputs.request(input)),
     file: (path, text) => change(inputs.file(path, text)),
     answer: (session, text, write) => assist(inputs.answer(session, text, write)),

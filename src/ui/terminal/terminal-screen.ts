@@ -6,6 +6,7 @@ import { CTRL_W, deletesWord } from '../commands/keyboard.ts';
 import { reportProblem } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
 import { LineWidth } from './line-width.ts';
+import { linkAddresses } from './links.ts';
 import { createPastVeil } from './past-veil.ts';
 import { PastedLines } from './pasted-lines.ts';
 import { bare, colours, columns, dim, fontSize, spaced } from './screen-style.ts';
@@ -65,6 +66,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(place);
+  linkAddresses(run, terminal);
   terminal.textarea?.setAttribute('aria-description', TERMINAL_HELP);
   const transcript = new Transcript(session, PROMPT);
   place.before(transcript.element);
