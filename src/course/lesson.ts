@@ -121,6 +121,8 @@ export interface Show {
   readonly editor?: string;
   /** Opens "Follow my command". */
   readonly follow?: 'on' | 'off';
+  /** `repeats`: Every second is on. */
+  readonly browser?: { readonly isOpen: boolean; readonly url?: string; readonly repeats?: boolean };
   readonly speed?: number;
 }
 

@@ -1,6 +1,7 @@
 // The blocks that hold commands: setup, do, cheat, otherwise and let.
 import { MILLISECOND, MINUTE, SECOND } from '../sim/env.ts';
 import { statementsOf, type Block, type Row } from './blocks.ts';
+import { BROWSER_USAGE, browserInputOf, isBrowserLine } from './browser-lines.ts';
 import type { Command, Expression, Let, Line, Run, Script, Wait } from './lesson.ts';
 import type { Reader } from './reader.ts';
 
@@ -57,6 +58,7 @@ function readLine(reader: Reader, row: Row, isSetUp: boolean): Line {
   const result = word === 'try' ? 'any' : word === 'start' ? 'unawaited' : 'success';
   const text = reader.filled(result === 'success' ? row : rest);
   if (text === '') reader.fail(row.line, 'a command is missing');
+  if (isBrowserLine(text) && browserInputOf(text) === undefined) reader.fail(row.line, `expected ${BROWSER_USAGE}`);
   return { kind: 'line', line: row.line, text, result, isSuspect: false };
 }
 

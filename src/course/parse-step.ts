@@ -2,6 +2,7 @@ import { CUTAWAY_NAMES } from '../observe/model/cutaways.ts';
 import { checkedChoice } from '../observe/series/choice.ts';
 import { fieldOf, statementsOf, textOfRows, type Block } from './blocks.ts';
 import { oneOf } from './header.ts';
+import { readBrowserShow } from './browser-lines.ts';
 import type { Expression, Goal, Let, Otherwise, Part, Prediction, Script, Show, Step, Text, Why } from './lesson.ts';
 import { readGoal } from './parse-goal.ts';
 import { readLadder } from './parse-ladder.ts';
@@ -33,6 +34,7 @@ const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
   editor: (editor) => ({ editor }),
   inside: (text) => ({ inside: oneOf([...CUTAWAY_NAMES, 'off'])(text) }),
   follow: (text) => ({ follow: oneOf(['on', 'off'])(text) }),
+  browser: (text) => ({ browser: readBrowserShow(text) }),
 };
 
 function readShow(reader: Reader, block: Block): Show {

@@ -4,6 +4,7 @@ import { spanText } from '../observe/queries/value.ts';
 import { parseTopology } from '../cluster/topology.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../sim/env.ts';
 import type { InputAction } from '../sim/session.ts';
+import { BROWSER_USAGE, browserInputOf, isBrowserLine } from './browser-lines.ts';
 import type { Judge, Start } from './judge.ts';
 import type { Command, Lesson, Line, Script, Wait } from './lesson.ts';
 
@@ -26,6 +27,7 @@ export class ScriptError extends Error {
 }
 
 const MAX_BOOT = 3 * MINUTE;
+const MAX_LOAD = MINUTE;
 const MAX_COMMAND = 5 * MINUTE;
 /** The load balancer finishes its first checks before the first command. */
 const SETTLE = 5 * SECOND;
@@ -60,6 +62,7 @@ class Interpreter {
       case 'write':
         return this.write(command);
       case 'line':
+        if (isBrowserLine(command.text)) return this.#browse(command);
         return /^fault\s/.test(command.text) ? this.#inject(command) : this.#type(command);
     }
   }
@@ -95,6 +98,20 @@ class Interpreter {
     }
     if (this.#running === undefined) this.since = this.#driver.now();
     await this.#runFor(MILLISECOND);
+  }
+
+  /** Waits for the load to end, but doesn't mind if it fails, because that is often the lesson's point. */
+  async #browse({ line, text, result }: Line): Promise<void> {
+    const filled = this.#judge.command(text);
+    const input = browserInputOf(filled);
+    if (input === undefined) throw new ScriptError(line, `"${filled}" doesn't match ${BROWSER_USAGE}`);
+    const { loads } = this.#judge.facts.browser;
+    const [before, start] = [loads.at(-1), this.#driver.now()];
+    if (this.#running === undefined) this.since = start;
+    await this.#send({ session: this.#session, kind: 'browser', input });
+    if (result === 'unawaited' || input.do === 'repeat') return;
+    while (loads.at(-1) === before && this.#driver.now() - start < MAX_LOAD) await this.#runFor(FIRST_POLL_DELAY);
+    if (loads.at(-1) === before && result === 'success') throw new ScriptError(line, `"${filled}" loaded nothing`);
   }
 
   async #type(command: Line): Promise<void> {

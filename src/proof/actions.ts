@@ -1,3 +1,4 @@
+import type { BrowserInput } from '../api/browser.ts';
 import { Dashboard, GatewayHost, parseGatewayInput, type GatewayInput } from '../api/protocols/gateway.ts';
 import { parseInput, type TerminalInput } from '../cli/terminal/messages.ts';
 import { sentenceOf } from '../sim/action.ts';
@@ -45,7 +46,7 @@ const FAULT = /^\s*fault\s+/;
  * Groups inputs into actions, in the order of their time.
  * - A typed line has its keys, its answers and the fault that it injects. With `started`, it also has the lines that its program reads.
  * - A fault has its heal. A heal of several faults belongs to no action.
- * - Saved files and the dashboard's reads belong to no action, because they change nothing in the cluster.
+ * - Saved files and the reads of the dashboard and the browser belong to no action, because they change nothing in the cluster.
  */
 export function actionsOf(inputs: readonly Input[], started?: readonly Started[]): UserAction[] {
   const grouping = new Grouping(inputs, started);
@@ -84,6 +85,12 @@ function wordsOf(text: string): string[] {
 
 export function messageOf(input: Input | undefined): TerminalInput | undefined {
   return input?.kind === 'text' && input.process === TERMINAL ? parseInput(input.text) : undefined;
+}
+
+/** Undefined: the input only loads a page. A form's fields are left out, because they may hold a password. */
+export function browserActionText(input: BrowserInput): string | undefined {
+  if (input.do !== 'submit' || input.method !== 'POST') return undefined;
+  return `POST ${input.action.split('?')[0] || 'a form'} in the browser`;
 }
 
 class Grouping {
@@ -147,6 +154,10 @@ class Grouping {
     if (message.kind === 'file') {
       this.#saved.add(message.path.slice(message.path.lastIndexOf('/') + 1));
       return undefined;
+    }
+    if (message.kind === 'browser') {
+      const text = browserActionText(message.input);
+      return text === undefined ? undefined : this.#begin(at, text);
     }
     const place = `terminal ${message.session}`;
     const open = this.#open.get(place);

@@ -1,7 +1,7 @@
 // What the text of a typed line tells about its effect.
 
 const READS =
-  /^\s*(?:k(?:ubectl)?\s+(?:-n\s+\S+\s+)?(?:get|describe|logs|top|explain|events|version|api-\w+|cluster-info|wait|diff|rollout\s+(?:status|history))\b|(?:ls|cat|echo|pwd|date|clear|help|history|sleep|curl)\b|visit(?:\s+\S+)?\s*$)[^;&>\n]*$/;
+  /^\s*(?:k(?:ubectl)?\s+(?:-n\s+\S+\s+)?(?:get|describe|logs|top|explain|events|version|api-\w+|cluster-info|wait|diff|rollout\s+(?:status|history))\b|(?:ls|cat|echo|pwd|date|clear|help|history|sleep|curl)\b|(?:xdg-)?open\s|visit(?:\s+\S+)?\s*$)[^;&>\n]*$/;
 const QUOTED = /'[^']*'|"[^"]*"/g;
 /** A pipe into anything but a text filter, such as `| ssh NODE tee FILE`. */
 const PIPES_ON = /\|(?!\s*(?:awk|base64|cat|column|cut|e?grep|head|jq|less|more|sed|sort|tail|tr|uniq|wc)\b)/;

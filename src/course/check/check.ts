@@ -4,6 +4,7 @@ import { InvariantChecks } from '../../observe/invariants/index.ts';
 import { spanText, textOf } from '../../observe/queries/value.ts';
 import { choiceOf } from '../../observe/series/choice.ts';
 import { subjectsOf } from '../../observe/series/subjects.ts';
+import { browserLinesOf } from '../browser-lines.ts';
 import { goalsOf } from '../goals.ts';
 import type { Expression, Goal, Lesson, Mistake, Otherwise, Part, Script, Step } from '../lesson.ts';
 import { parseLesson } from '../parse.ts';
@@ -143,6 +144,7 @@ class Check {
     const { goal, solution, otherwise } = step;
     this.#listener?.(`== step ${index + 1} ${step.title}`);
     this.#checkParts([...step.intro, ...step.task], 0);
+    await runScript(browserLinesOf([...step.intro, ...step.task]), run.judge, run);
     if (goal === undefined) return;
     if (solution.length > 0) await this.#read(goal, index);
     if (step.round !== undefined)
@@ -157,6 +159,7 @@ class Check {
     for (const one of step.predictions) this.mistakes.push(...checkPrediction(run.judge, step, one, result));
     this.#checkExpects(step.expects, result.origin);
     this.#checkParts(step.reveal, mark.at);
+    await runScript(browserLinesOf(step.reveal), run.judge, run);
     this.#checkInvariants(goal.line);
     if (mainOnly) return;
     for (const cheat of step.cheats) await this.#cheat(cheat, goal, index, mark);

@@ -1,8 +1,8 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { isAnswered, outcomeOf } from '../../api/visitors.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { isIngressController } from '../model/answering-pod.ts';
 import type { History, Loss, Message, Routing, VisitRecord } from '../model/history.ts';
+import { nameOfProcess } from '../model/leaders.ts';
 import type { Ring } from '../model/ring.ts';
 import type { Trip } from '../model/trips.ts';
 import { objectAt, objectsAt, type Observed } from '../model/writes.ts';
@@ -169,8 +169,11 @@ function diagnoseNoResponse(run: Observed, { hops, visit, server }: Found): Requ
   return { kind: server === undefined ? 'no-connection' : 'no-answer' };
 }
 
+const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
+
 function diagnoseIngress(run: Observed, { visit, server = '', at }: Found): RequestReason | undefined {
-  if (visit === undefined || !isIngressController(run.world, server)) return undefined;
+  const names = `${run.world.processes.get(server)?.program ?? ''} ${nameOfProcess(run.world, server)}`;
+  if (visit === undefined || !INGRESS_CONTROLLERS.test(names)) return undefined;
   const { metadata, backend, asked } = routeOf(objectsAt(run, 'ingresses', '', at), visit.url);
   if (backend === undefined) return { kind: 'no-ingress-rule', asked, url: visit.url };
   const { namespace = '', name = '' } = metadata ?? {};

@@ -1,16 +1,13 @@
 // Finds the Pod that responded to a request of the browser. It reads the request's packets, never the page.
 import type { Pod } from '../../api/types.gen.ts';
-import type { Micros, ProcessId } from '../../sim/env.ts';
+import type { ProcessId } from '../../sim/env.ts';
+import type { PacketRecord } from '../../sim/trace.ts';
 import { nameIn, PREFIX, readAs } from '../store/stored.ts';
-import { colourOf, revisionOf } from './colours.ts';
-import type { Packet } from './command-chains.ts';
-import { podOfProcess } from './fold-traffic.ts';
-import { nameOfProcess } from './leaders.ts';
+import { revisionOf } from './colours.ts';
 import { ownerName } from './pods.ts';
-import { between, type Ring } from './ring.ts';
-import type { SandboxState, World } from './world.ts';
+import type { StoredObject } from './world.ts';
 
-export interface AnsweringPod {
+export interface Responder {
   readonly name: string;
   readonly uid: string;
   /** Its etcd key. */
@@ -21,64 +18,57 @@ export interface AnsweringPod {
   readonly owner: string;
   /** As `kubectl rollout history` numbers it. Undefined if its workload has no revisions. */
   readonly revision: number | undefined;
-  /** The N of `--app-N`, as on the map. */
-  readonly colour: number;
+  /** The key of its colour. */
+  readonly template: string;
   /** An ingress controller or a Gateway made the response itself. */
   readonly isProxy: boolean;
 }
 
-export interface PacketHistory {
-  readonly messages: Ring<Packet>;
-  readonly routings: Ring<{ readonly at: Micros; readonly source: string; readonly cause?: string }>;
+export interface AnsweringPod extends Responder {
+  /** The N of `--app-N`, as on the map. */
+  readonly colour: number;
 }
 
-const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
+/** `pod`: `namespace/name`. */
+interface Placement {
+  readonly pod: string;
+  readonly uid: string;
+  readonly node: string;
+}
 
-export const isIngressController = (world: World, process: ProcessId): boolean =>
-  INGRESS_CONTROLLERS.test(`${world.processes.get(process)?.program ?? ''} ${nameOfProcess(world, process)}`);
+export interface Pods {
+  readonly objects: ReadonlyMap<string, StoredObject>;
+  podOf(process: ProcessId): Placement | undefined;
+}
+
+/** The ingress controllers and the Gateway that Kubarium runs. */
+const PROXY_IMAGES = /ingress-nginx\/controller|(?:haproxy|kubernetes)-ingress|kubarium\/gateway-controller/;
 
 /**
  * The first Pod on a request's path that responded and isn't a proxy, or else the last proxy. Packets count rather than connections,
  * because a proxy reuses its upstream connections.
  */
-export function answeringPod(
-  history: PacketHistory,
-  world: World,
-  request: string,
-  since: Micros,
-): AnsweringPod | undefined {
-  const ofRequest = <T extends { readonly at: Micros; readonly cause?: string }>(ring: Ring<T>): T[] =>
-    between(ring, since, Infinity).filter(({ cause }) => cause === request);
-  const packets = ofRequest(history.messages).filter(({ protocol }) => protocol === 'pod');
-  const gateways = ofRequest(history.routings).map(({ source }) => source);
-  const isProxy = (process: ProcessId): boolean => gateways.includes(process) || isIngressController(world, process);
-  const responders = [...new Set(packets.map(({ to }) => to))].flatMap((process) => {
-    const sandbox = podOfProcess(world, process);
-    const hasResponded = packets.some(({ from, label }) => from === process && label?.status !== undefined);
-    return sandbox && hasResponded ? [{ sandbox, isProxy: isProxy(process) }] : [];
+export function answeringPod(pods: Pods, packets: readonly PacketRecord[]): Responder | undefined {
+  const own = packets.filter(({ protocol }) => protocol === 'pod');
+  const responders = [...new Set(own.map(({ to }) => to))].flatMap((process) => {
+    const hasResponded = own.some(({ from, label }) => from === process && label?.status !== undefined);
+    const placement = hasResponded ? pods.podOf(process) : undefined;
+    return placement ? [describe(pods, placement)] : [];
   });
-  const found = responders.find((responder) => !responder.isProxy) ?? responders.at(-1);
-  return found && { ...describe(world, found.sandbox), isProxy: found.isProxy };
+  return responders.find(({ isProxy }) => !isProxy) ?? responders.at(-1);
 }
 
-function describe(world: World, { pod: path, uid, node }: SandboxState): Omit<AnsweringPod, 'isProxy'> {
-  const key = PREFIX.pods + path;
-  const stored = world.pods.get(key);
+function describe(pods: Pods, { pod: path, uid, node: host }: Placement): Responder {
+  const [key, name] = [PREFIX.pods + path, nameIn(path)];
+  const stored = pods.objects.get(key);
   // A Pod that was deleted by force still runs for a moment.
-  const pod = stored ? readAs('pods', stored) : { metadata: { name: nameIn(path) } };
-  const colour = colourOf(world, revisionOf(pod));
-  return {
-    name: nameIn(path),
-    uid,
-    key,
-    host: node,
-    owner: ownerName(pod),
-    revision: revisionNumber(world, pod),
-    colour,
-  };
+  const pod: Partial<Pod> = stored ? readAs('pods', stored) : { metadata: { name } };
+  const isProxy = pod.spec?.containers.some(({ image = '' }) => PROXY_IMAGES.test(image)) === true;
+  const revision = revisionNumber(pods, pod);
+  return { name, uid, key, host, owner: ownerName(pod), revision, template: revisionOf(pod), isProxy };
 }
 
-function revisionNumber({ objects }: World, { metadata }: Partial<Pod>): number | undefined {
+function revisionNumber({ objects }: Pods, { metadata }: Partial<Pod>): number | undefined {
   const owner = metadata?.ownerReferences?.find(({ controller }) => controller === true);
   const hash = metadata?.labels?.['controller-revision-hash'];
   const find = (prefix: string, name = '') => objects.get(`${prefix}${metadata?.namespace}/${name}`);

@@ -4,8 +4,11 @@ import { dropOldest } from '../../lib/recent-map.ts';
 import type { BrowserNote, FailureResult, LoadEndNote, LoadResult, LoadStartNote } from '../../sim/browser-notes.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { answeringPod, type AnsweringPod, type PacketHistory } from './answering-pod.ts';
-import { createRing, push, type Ring } from './ring.ts';
+import { answeringPod, type AnsweringPod } from './answering-pod.ts';
+import { colourOf } from './colours.ts';
+import type { Packet } from './command-chains.ts';
+import { podOfProcess } from './fold-traffic.ts';
+import { between, createRing, push, type Ring } from './ring.ts';
 import type { World } from './world.ts';
 
 export interface BrowserHistory {
@@ -59,7 +62,7 @@ export function createBrowserHistory(): BrowserHistory {
 }
 
 export function foldBrowser(
-  history: BrowserHistory & PacketHistory,
+  history: BrowserHistory & { readonly messages: Ring<Packet> },
   world: World,
   at: Micros,
   note: BrowserNote,
@@ -77,7 +80,11 @@ export function foldBrowser(
   const outcome =
     result.kind === 'failure'
       ? { status: undefined, failure: result, pod: undefined }
-      : { status: result.status, failure: undefined, pod: answeringPod(history, world, note.request, start.startedAt) };
+      : {
+          status: result.status,
+          failure: undefined,
+          pod: podBehind(history.messages, world, note.request, start.startedAt),
+        };
   push(history.pageLoads, { ...start, ...end, ...outcome, at, page: keepPage(history.pages, note) });
   change({ pending: undefined });
 }
@@ -90,8 +97,19 @@ function keepPage(pages: BrowserHistory['pages'], { request, load, result }: Loa
   return key;
 }
 
-/** For stores that only need to know when a load ended. */
-export function withoutPage(event: TraceEvent): TraceEvent {
+function podBehind(messages: Ring<Packet>, world: World, request: string, since: Micros): AnsweringPod | undefined {
+  const packets = between(messages, since, Infinity).filter(({ cause }) => cause === request);
+  const pod = answeringPod({ objects: world.objects, podOf: (process) => podOfProcess(world, process) }, packets);
+  return pod && { ...pod, colour: colourOf(world, pod.template) };
+}
+
+/** For stores that keep whole records but don't show pages. A load loses its HTML and all but the start of its text. */
+export function withoutMarkup(event: TraceEvent, maxText = 0): TraceEvent {
   if (event.kind !== 'note' || event.note.type !== 'browser.loaded') return event;
-  return { ...event, note: { ...event.note, result: { kind: 'text', status: 0, text: '' } } };
+  const { result } = event.note;
+  if (!('text' in result)) return event;
+  // A slice would keep the whole string in memory.
+  const text = [...result.text.slice(0, maxText)].join('');
+  const short = result.kind === 'page' ? { ...result, text, html: '', missing: [] } : { ...result, text };
+  return { ...event, note: { ...event.note, result: short } };
 }

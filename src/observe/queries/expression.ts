@@ -4,6 +4,7 @@ import { parseDuration } from '../../lib/duration.ts';
 import type { Micros } from '../../sim/env.ts';
 import { CONDITIONS, parseCondition } from '../conditions/index.ts';
 import { ACTIVITY_QUERIES } from './activity.ts';
+import { BROWSER_QUERIES } from './browser.ts';
 import type { Facts } from './facts.ts';
 import { LOAD_QUERIES } from './load.ts';
 import { MACHINE_QUERIES } from './machines.ts';
@@ -36,7 +37,10 @@ interface Word {
 }
 
 const NAMED: ReadonlyMap<string, NamedQuery> = new Map(
-  [...MACHINE_QUERIES, ...ACTIVITY_QUERIES, ...LOAD_QUERIES].map((query) => [query.usage.split(' ')[0] ?? '', query]),
+  [...MACHINE_QUERIES, ...ACTIVITY_QUERIES, ...LOAD_QUERIES, ...BROWSER_QUERIES].map((query) => [
+    query.usage.split(' ')[0] ?? '',
+    query,
+  ]),
 );
 
 /** They change the answer of the query after them. */

@@ -9,6 +9,7 @@ import { NOTICE_RULES } from '../notices/index.ts';
 import type { Notice } from '../notices/notice.ts';
 import { STORE_NOTES, type Change, type StoredObject } from '../store/store.ts';
 import type { Objects, Stored } from '../store/stored.ts';
+import { BrowserFacts } from './browser-facts.ts';
 import { Chains } from './chains.ts';
 import { VisitTally } from './visit-tally.ts';
 
@@ -84,6 +85,7 @@ export class Facts implements Objects {
   readonly notices: Notice[] = [];
   /** The output of each terminal's present command. */
   readonly outputs = new Map<number, string>();
+  readonly browser: BrowserFacts;
   readonly #finder: NoticeFinder;
 
   constructor(guard = UNGUARDED) {
@@ -91,12 +93,15 @@ export class Facts implements Objects {
       this.#keep(this.notices, { ...notice, text: legacyText ?? notice.text });
     this.#finder = new NoticeFinder(onNotice, NOTICE_RULES, guard);
     this.objects = this.#finder.store.objects;
+    const podOf = (process: ProcessId) => this.containers.get(process.slice(process.indexOf('/') + 1));
+    this.browser = new BrowserFacts({ objects: this.objects, podOf });
   }
 
   see(event: TraceEvent): void {
     this.now = event.at;
     for (const change of this.#finder.see(event)) this.#write(change);
     if (this.chains.see(event, event.kind === 'packet' ? this.processes.get(event.from) : undefined)) this.version++;
+    if (this.browser.see(event)) this.version++;
     switch (event.kind) {
       case 'note':
         return this.#note(event, event.note);
@@ -265,6 +270,8 @@ export const READ: ReadonlySet<string> = new Set([
     'visitors',
     'version',
     'balancer.backend',
+    'browser.loaded',
+    'browser.state',
     ...STORE_NOTES,
     'raft.role',
   ],

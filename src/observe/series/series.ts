@@ -47,7 +47,8 @@ export class Series {
     if (event.kind === 'packet') this.#seePacket(event, world);
     else if (event.kind === 'note') this.#seeNote(event.at, event.note);
     else if (event.kind === 'load' || event.kind === 'host') this.#levels = undefined;
-    else if (event.kind === 'cause' && event.action.by === 'visitor') this.#urls.set(event.id, event.action.url);
+    else if (event.kind === 'cause' && event.action.by === 'visitor' && !event.action.browser)
+      this.#urls.set(event.id, event.action.url);
   }
 
   /** A copy with the whole seconds before `cut`. The caller shows it the records from its `until` on. */

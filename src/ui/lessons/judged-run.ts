@@ -2,6 +2,7 @@ import type { TerminalOutput } from '../../cli/terminal/messages.ts';
 import { SETUP_SESSION } from '../../cli/terminal/messages.ts';
 import { mattersToJudge, type Judge } from '../../course/judge.ts';
 import type { Driver } from '../../course/script.ts';
+import { forQueries } from '../../observe/queries/browser-facts.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
@@ -44,6 +45,8 @@ export class JudgedRun implements TraceListener {
     this.#judge(event);
     if (event.kind === 'output' && event.process === TERMINAL) this.#hear(event.text);
     if (event.kind === 'cause' && ['client', 'fault'].includes(event.action.by)) this.#events.acted(this, false);
+    if (event.kind === 'note' && event.note.type === 'browser.loading' && event.note.by === 'user')
+      this.#events.acted(this, false);
   }
 
   reached(now: Micros): void {
@@ -113,7 +116,7 @@ export class JudgedRun implements TraceListener {
 
   #judge(event: TraceEvent): void {
     this.judge.see(event);
-    if (this.#kept.length < MAX_KEPT && mattersToJudge(event)) this.#kept.push(event);
+    if (this.#kept.length < MAX_KEPT && mattersToJudge(event)) this.#kept.push(forQueries(event));
   }
 
   #hear(output: string): void {

@@ -1,4 +1,5 @@
 import { create, createStore } from 'zustand';
+import { browserLinesOf } from '../../course/browser-lines.ts';
 import type { Prediction, Script } from '../../course/lesson.ts';
 import { progressOf } from '../../course/progress.ts';
 import { preparationOf } from '../../course/rounds.ts';
@@ -23,7 +24,7 @@ import { prepareRound } from './prepare-round.ts';
 import { usePresentQuestion } from './present-question.ts';
 import type { Guess } from './question.ts';
 import { reportProgress, reportQuestion } from './reports.ts';
-import { applyShow } from './shows.ts';
+import { applyShow, loadShownPage } from './shows.ts';
 import { Scripts, startsOf, type Starts } from './solution.ts';
 
 /** The learner tries a step again in a branch. */
@@ -216,7 +217,7 @@ export class Player {
     const { isLate, blocked } = shown.judge.results[index] ?? {};
     const starts = startsOf(shown, index, solution === 'shown' && (isLate === true || blocked !== undefined));
     this.state.setState({ help: { ...help, shown: [...new Set([...help.shown, index])] } });
-    await this.#play(step.solution, starts, index);
+    await this.#play([...browserLinesOf([...step.intro, ...step.task]), ...step.solution], starts, index);
   }
 
   /** Shows a drill of the present objects over the lesson. */
@@ -468,6 +469,7 @@ export class Player {
       if (part.kind === 'show') applyShow(shown.run, home.judge, part);
       if (part.kind === 'show' && part.speed !== undefined) this.#pace.setSpeed(shown.run, part.speed);
     }
+    loadShownPage(shown, position, parts.slice(before.parts));
     useGuide.setState({ inspects: false, hasNews: useScreen.getState().tab !== 'lesson' });
   }
 

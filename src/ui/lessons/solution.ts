@@ -1,3 +1,4 @@
+import { browserLinesOf } from '../../course/browser-lines.ts';
 import type { Script } from '../../course/lesson.ts';
 import { runScript, ScriptError, type Driver } from '../../course/script.ts';
 import { allowanceOf } from '../../course/step-watch.ts';
@@ -116,7 +117,8 @@ async function catchUp(judged: JudgedRun, index: number, isWanted: () => boolean
   if (judge.results.length > index) return;
   await run.control.setSpeed(Infinity);
   const driver = await judged.drive(isWanted);
-  for (const [i, { solution, goal }] of judge.lesson.steps.slice(0, index).entries()) {
+  for (const [i, { intro, task, reveal, solution, goal }] of judge.lesson.steps.slice(0, index).entries()) {
+    await runScript(browserLinesOf([...intro, ...task]), judge, driver);
     if (goal === undefined) continue;
     await driver.runTo(driver.now() + SECOND);
     await runScript(solution, judge, driver);
@@ -124,6 +126,7 @@ async function catchUp(judged: JudgedRun, index: number, isWanted: () => boolean
       if (driver.now() > end) throw new ScriptError(goal.line, 'the solution does not reach the goal');
       await driver.runTo(driver.now() + SECOND);
     }
+    await runScript(browserLinesOf(reveal), judge, driver);
   }
   await run.control.setSpeed(1);
 }

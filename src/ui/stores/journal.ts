@@ -2,7 +2,7 @@ import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { beyond, BUDGETS, bytesOf } from './budgets.ts';
 import { foldWorld } from '../../observe/model/fold-world.ts';
-import { withoutPage } from '../../observe/model/page-loads.ts';
+import { withoutMarkup } from '../../observe/model/page-loads.ts';
 import { copyWorld, createWorld, type World } from '../../observe/model/world.ts';
 
 /** Fewest records between two checkpoints. Processing this many takes less than a frame. */
@@ -40,7 +40,7 @@ export function record(journal: Journal, world: World, event: TraceEvent): void 
     segment = { start: copyWorld(world), most, events: [], bytes: 0 };
     journal.segments.push(segment);
   }
-  const kept = withoutPage(withoutRepeats(event, world));
+  const kept = withoutMarkup(withoutRepeats(event, world));
   segment.events.push(kept);
   segment.bytes += bytesOf(kept);
 }

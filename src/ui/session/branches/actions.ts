@@ -2,7 +2,7 @@
 import { Dashboard, GatewayHost, parseGatewayInput } from '../../../api/protocols/gateway.ts';
 import { Internet, parseVisitorsInput } from '../../../api/visitors.ts';
 import { parseInput, SETUP_SESSION } from '../../../cli/terminal/messages.ts';
-import { actionsOf, messageOf, type UserAction } from '../../../proof/actions.ts';
+import { actionsOf, browserActionText, messageOf, type UserAction } from '../../../proof/actions.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { Input, InputAction } from '../../../sim/session.ts';
 import { shownNames } from '../../../observe/model/shown-names.ts';
@@ -71,6 +71,7 @@ function wholeText(input: InputAction): string | undefined {
   switch (input.process) {
     case TERMINAL: {
       const message = parseInput(input.text);
+      if (message?.kind === 'browser') return browserActionText(message.input);
       return message?.kind === 'line' ? message.text : message?.kind === 'file' ? `save ${message.path}` : undefined;
     }
     case Dashboard.process:
