@@ -1,44 +1,15 @@
 // The manifests of the page's examples. Students read them, so each says what it is for.
-
-function deployment(name: string, replicas: number, container: string, pod = ''): string {
-  return `apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: ${name}
-spec:
-  replicas: ${replicas}
-  selector:
-    matchLabels:
-      app: ${name}
-  template:
-    metadata:
-      labels:
-        app: ${name}
-    spec:
-${pod}      containers:
-${container}`;
-}
-
-function service(name: string, type: string): string {
-  return `---
-apiVersion: v1
-kind: Service
-metadata:
-  name: ${name}
-spec:
-  type: ${type}
-  selector:
-    app: ${name}
-  ports:
-  - port: 80
-`;
-}
-
-const NGINX = `      - name: nginx
-        image: nginx:1.27
-        resources:
-          requests: { cpu: 250m, memory: 128Mi }
-`;
+// Stored runs apply these files by name, so their objects must not change. That is why the nginx shops stay beside `storefront/`.
+import {
+  BLOG_AND_INGRESS,
+  BUSY_PROBE,
+  CANARY_GATEWAY,
+  deployment,
+  NGINX,
+  service,
+  shop,
+  slowLifecycle,
+} from './manifest-parts.ts';
 
 const PHP = `      # Each request costs this program 35 ms of CPU.
       - name: php
@@ -81,29 +52,7 @@ spec:
 `;
 
 /** nginx starts and ends in milliseconds. The delays give a class the time to see both. */
-const SLOW_NGINX = `${NGINX}        # A new pod gets visitors only after this probe succeeds.
-        readinessProbe:
-          httpGet: { path: /, port: 80 }
-          initialDelaySeconds: 6
-          periodSeconds: 1
-        # A deleted pod finishes its work before it ends.
-        lifecycle:
-          preStop:
-            sleep: { seconds: 5 }
-`;
-
-const SPREAD = `      # The scheduler puts the same number of pods on each machine, if it can.
-      topologySpreadConstraints:
-      - maxSkew: 1
-        topologyKey: kubernetes.io/hostname
-        whenUnsatisfiable: ScheduleAnyway
-        labelSelector:
-          matchLabels:
-            app: shop
-`;
-
-const shop = (replicas: number, container: string): string =>
-  deployment('shop', replicas, container, SPREAD) + service('shop', 'LoadBalancer');
+const SLOW_NGINX = NGINX + slowLifecycle('/');
 
 const version = (name: string, replicas: number): string => `${deployment(
   `shop-${name}`,
@@ -126,15 +75,6 @@ ${deployment(
 `,
 )}`;
 
-const route = (name: string): string => `  - host: ${name}.example
-    http:
-      paths:
-      - path: /
-        pathType: Prefix
-        backend:
-          service: { name: ${name}, port: { number: 80 } }
-`;
-
 export const exampleFiles: Readonly<Record<string, string>> = {
   'examples/self-healing.yaml': `# A Deployment keeps three pods, whatever happens to them.\n${shop(3, SLOW_NGINX)}`,
 
@@ -142,16 +82,7 @@ export const exampleFiles: Readonly<Record<string, string>> = {
 ${shop(4, SLOW_NGINX)}`,
 
   'examples/readiness.yaml': `# A Service sends traffic to the pods that match its selector and are Ready.
-${shop(
-  3,
-  `${NGINX}        # The pod is not Ready while the file /tmp/busy exists.
-        readinessProbe:
-          exec:
-            command: [sh, -c, 'test ! -e /tmp/busy']
-          periodSeconds: 2
-          failureThreshold: 1
-`,
-)}`,
+${shop(3, NGINX + BUSY_PROBE)}`,
 
   'examples/shop.yaml': `# Six pods of a web server behind a load balancer.\n${shop(6, NGINX)}`,
 
@@ -256,42 +187,10 @@ spec:
   'examples/ingress.yaml': `# One load balancer serves two sites. The Ingress chooses the Service by the name that a visitor asks for.
 # It needs a controller: kubectl apply -f ingress-nginx-cloud.yaml
 ${deployment('shop', 2, NGINX)}${service('shop', 'ClusterIP')}---
-${deployment('blog', 2, NGINX)}${service('blog', 'ClusterIP')}---
-apiVersion: networking.k8s.io/v1
-kind: Ingress
-metadata:
-  name: sites
-spec:
-  ingressClassName: nginx
-  rules:
-${route('shop')}${route('blog')}`,
+${BLOG_AND_INGRESS}`,
 
   'examples/canary.yaml': `# Two versions of a shop behind a Gateway. It needs the Gateway API: kubectl apply -f gateway-api.yaml
-${version('v1', 2)}${version('v2', 1)}apiVersion: gateway.networking.k8s.io/v1
-kind: Gateway
-metadata:
-  name: public
-spec:
-  gatewayClassName: kubarium
-  listeners:
-  - name: http
-    protocol: HTTP
-    port: 80
----
-apiVersion: gateway.networking.k8s.io/v1
-kind: HTTPRoute
-metadata:
-  name: shop
-spec:
-  parentRefs:
-  - name: public
-  hostnames: [shop.example]
-  rules:
-  # The weights divide the requests. The number of Pods makes no difference.
-  - backendRefs:
-    - { name: shop-v1, port: 80, weight: 90 }
-    - { name: shop-v2, port: 80, weight: 10 }
-`,
+${version('v1', 2)}${version('v2', 1)}${CANARY_GATEWAY}`,
 
   'examples/autoscaling.yaml': autoscaled(''),
   'examples/autoscaling-rush.yaml': autoscaled('          limits: { cpu: 400m }\n'),

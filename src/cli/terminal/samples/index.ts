@@ -15,6 +15,7 @@ import { ingressNginxYaml } from './ingress-nginx.ts';
 import { kindnetObjects } from './kindnet.ts';
 import { monitoringYaml } from './monitoring.ts';
 import { redisYaml } from './redis.ts';
+import { storefrontFiles } from './storefront/index.ts';
 import { webYaml } from './web.ts';
 import { webhookYaml } from './webhook.ts';
 
@@ -40,6 +41,7 @@ export const samplesFor = (version: MinorVersion): Readonly<Record<string, strin
   'kindnet.yaml': kindnetYaml,
   'monitoring.yaml': monitoringYaml,
   'redis.yaml': redisYaml,
+  ...storefrontFiles,
   'web.yaml': webYaml,
   'webhook.yaml': webhookYaml,
 });
