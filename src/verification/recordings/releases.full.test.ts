@@ -305,6 +305,16 @@ it('a builder link of 0.10.0 starts etcd on a bare machine', async () => {
   await expectSameStory(recording);
 });
 
+it.each([
+  ['opening', 'examples/shop.yaml', 'kubectl exec shop-'],
+  ['rolling-update', 'examples/rolling-update.yaml', 'nginx=nginx:1.28'],
+])('a link of 0.10.0 to the example %s still finds its nginx shop in %s', async (name, file, command) => {
+  const recording = must(recordingInLink(filesOf('0.10.0').linkIn(`${name}-link.txt`)));
+  const lines = must(recording.story).commands.flatMap(({ line, status }) => (status === 0 ? line : []));
+  expect(lines).toEqual(expect.arrayContaining([`kubectl apply -f ${file}`, expect.stringContaining(command)]));
+  await expectSameStory(recording);
+});
+
 it('a bookmark of 0.10.0 leads to the place in its lesson', () => {
   const stored = JSON.parse(filesOf('0.10.0').textOf('bookmark.json'));
   const text = stored['kubarium.lesson-place-1'];
