@@ -50,5 +50,5 @@ export function manifestOfObject(stored: Stored, all: readonly Stored[]): object
   };
 }
 
-export const withoutKeys = (value: unknown, names: RegExp): Record<string, unknown> =>
+const withoutKeys = (value: unknown, names: RegExp): Record<string, unknown> =>
   Object.fromEntries(Object.entries(isObject(value) ? value : {}).filter(([name]) => !names.test(name)));

@@ -95,6 +95,14 @@ describe('the files of a drill', () => {
     expect(filesWithSecrets(all)).toEqual([]);
     expect((await readApplication({ files: all })).workloads).toMatchObject([{ costsKnown: true }]);
   });
+
+  it('drills an image with routes, using a stand-in that responds on every path', async () => {
+    const own = `${imageYaml.replace('team/shop:1.0', 'shop:2.1')}routes: {/ready: ok}\ncounters: {hits: memory}\n`;
+    const files = withOwnImages({ 'shop.yaml': SAMPLE_SHOP.files['shop.yaml'] ?? '' }, new Map([['own.yaml', own]]));
+    expect(files['drill.yaml']).toContain('startup: 3s');
+    expect(files['drill.yaml']).not.toContain('responses');
+    expect((await readApplication({ files })).workloads).toHaveLength(1);
+  });
 });
 
 describe('the words of a result', () => {

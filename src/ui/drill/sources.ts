@@ -1,10 +1,11 @@
 // The files of a drill: from the user's computer, from the laptop, or from the objects of the present cluster.
 import { isChartArchive, isDrillInputFile } from '../../drill/application/input-files.ts';
-import { manifestOfObject, withoutKeys } from '../../drill/own-objects.ts';
+import { manifestOfObject } from '../../drill/own-objects.ts';
 import type { DrillFiles, DrillInput } from '../../drill/result.ts';
 import { isObject } from '../../lib/json.ts';
 import { emitYaml, parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml/index.ts';
 import type { Stored } from '../../observe/store/stored.ts';
+import { APPLICATION_FIELDS } from '../../oci/image-schema.ts';
 import { KUSTOMIZATIONS } from '../editor/apply-command.ts';
 import type { Files } from '../session/laptop-files.ts';
 
@@ -89,7 +90,11 @@ export function withOwnImages(files: DrillFiles, laptop: Files): DrillFiles {
 function imageIn(text: string): Record<string, unknown>[] {
   try {
     const value = /^image: /m.test(text) ? parseYaml(splitYamlDocuments(text)[0] ?? '') : undefined;
-    return isObject(value) ? [withoutKeys(value, /^login$/)] : [];
+    if (!isObject(value)) return [];
+    // A drill's stand-ins don't run routes. Without `responses` they respond on every path, which covers those of the routes.
+    const omitted = value['routes'] === undefined ? ['login'] : ['login', 'responses'];
+    const isKept = (field: string): boolean => !omitted.includes(field) && !Object.hasOwn(APPLICATION_FIELDS, field);
+    return [Object.fromEntries(Object.entries(value).filter(([field]) => isKept(field)))];
   } catch (error) {
     // `docker push` refuses this file too.
     if (error instanceof YamlError) return [];
