@@ -23,6 +23,7 @@ it.each([
   ['short/kustomization.yml', 'kubectl apply -k short'],
   ['short/patch.yaml', 'kubectl apply -k short'],
   ['long/a.yaml', 'kubectl apply -k long'],
+  ['image.yaml', 'docker push image.yaml'],
   ['server.js', undefined],
   ['app/Dockerfile', undefined],
 ])('applies %s with %s', (path, command) => expect(applyCommand(path, files)).toBe(command));

@@ -5,6 +5,8 @@ export const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kusto
 
 export const isJavaScript = (path: string): boolean => /\.[cm]?js$/.test(path);
 
+const describesImage = (text: string): boolean => /^image:/m.test(text) && !/^kind:/m.test(text);
+
 /**
  * The command of the editor's button Apply. A file that the kustomization beside it names is applied with its whole folder.
  * Undefined: the file is code or input for Helm, and no kustomization uses it.
@@ -17,6 +19,7 @@ export function applyCommand(path: string, files: ReadonlyMap<string, string>): 
   if (KUSTOMIZATIONS.includes(name) || words.includes(name))
     return `kubectl apply -k ${shellWord(folder.slice(0, -1) || '.')}`;
   if (chartFileOf(path, files) !== undefined || isValuesFile(path, files) || name === '.helmignore') return undefined;
+  if (/\.ya?ml$/.test(name) && describesImage(files.get(path) ?? '')) return `docker push ${shellWord(path)}`;
   return isJavaScript(path) || /^Dockerfile(\.(?!ya?ml$|json$).*)?$/.test(name)
     ? undefined
     : `kubectl apply -f ${shellWord(path)}`;

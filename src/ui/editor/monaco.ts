@@ -6,7 +6,7 @@ import { configureMonacoYaml, type MonacoYaml, type MonacoYamlOptions } from 'mo
 import { TEXTS } from 'virtual:kubernetes-texts';
 import type { KubernetesRelease } from '../../api/releases.ts';
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
-import { manifestSchema } from './yaml-schema.ts';
+import { manifestSchema, withImageFiles } from './yaml-schema.ts';
 
 export { monaco };
 
@@ -89,7 +89,7 @@ function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
     {
       uri: 'inmemory://kubarium/manifest.json',
       fileMatch: ['**/*.yaml'],
-      schema: manifestSchema(known, TEXTS, schemaRelease),
+      schema: withImageFiles(manifestSchema(known, TEXTS, schemaRelease)),
     },
   ];
 }

@@ -7,6 +7,7 @@ import { apiVersionOf } from '../../api/scheme.ts';
 import { fieldsOf, type Shape } from '../../api/schema.ts';
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
+import { IMAGE_SCHEMA } from '../../oci/image-schema.ts';
 import { editorSchema } from './custom-schema.ts';
 
 interface Parts {
@@ -71,6 +72,16 @@ export function manifestSchema(
     then: { allOf: cases },
     else: { anyOf: [...builtIn, ...cases.map(({ then }) => then)] },
     definitions: parts.definitions,
+  };
+}
+
+/** A document with `image` and no `kind` describes an image, whatever its file is called. */
+export function withImageFiles({ definitions = {}, ...manifest }: JsonObject): JsonObject {
+  return {
+    if: { type: 'object', required: ['image'], properties: { kind: false } },
+    then: { ...IMAGE_SCHEMA, title: 'image.yaml' },
+    else: manifest,
+    definitions,
   };
 }
 

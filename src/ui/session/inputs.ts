@@ -4,7 +4,7 @@ import { Dashboard, gatewayInputText, type GatewayInput } from '../../api/protoc
 import type { TerminalInput, VimWrite } from '../../cli/terminal/messages.ts';
 import type { InputAction } from '../../sim/session.ts';
 
-/** A web server. The file image.yaml on the laptop shows all fields. */
+/** A web server. The file image.yaml on the laptop explains the fields. */
 export interface ProvidedImage {
   readonly image: string;
   readonly ports: readonly number[];
