@@ -1,7 +1,17 @@
 // The routes, dependencies and counters of image.yaml. They are stored as written, once they have passed these checks.
+import { parseDuration } from '../lib/duration.ts';
 import { isObject } from '../lib/json.ts';
+import { MILLISECOND, SECOND } from '../lib/time.ts';
 import { parseUrl } from '../lib/url.ts';
-import { APPLICATION_FIELDS, fits, formsOf, MAX_ENTRIES, MAX_TEMPLATE_LENGTH, type Schema } from './image-schema.ts';
+import {
+  APPLICATION_FIELDS,
+  DEFAULT_TIMEOUT,
+  fits,
+  formsOf,
+  MAX_ENTRIES,
+  MAX_TEMPLATE_LENGTH,
+  type Schema,
+} from './image-schema.ts';
 import { placeholdersIn, type PlaceholderKind } from './placeholders.ts';
 
 export interface DescribedResponse {
@@ -49,6 +59,7 @@ export function parseAddress(text: string, defaultPort?: number): { host: string
 }
 
 export const REDIS_PORT = 6379;
+const MAX_TIMEOUT_SECONDS = 60;
 
 type Problems = Generator<string, undefined>;
 
@@ -107,6 +118,12 @@ function* nameProblems(name: string, section: string, field: string, root: Recor
 const isFixed = (template: string | undefined): template is string =>
   template !== undefined && placeholdersIn(template).length === 0;
 
+function* timeoutProblems(timeout: string | undefined, field: string): Problems {
+  const duration = parseDuration(timeout ?? DEFAULT_TIMEOUT);
+  if (duration < MILLISECOND || duration > MAX_TIMEOUT_SECONDS * SECOND)
+    yield `${field}.timeout must be a duration from 1ms to ${MAX_TIMEOUT_SECONDS}s`;
+}
+
 /** The mistakes that a schema can't express. */
 function* linkProblems(application: Application, root: Record<string, unknown>): Problems {
   for (const [key, route] of Object.entries(application.routes ?? {})) {
@@ -117,7 +134,8 @@ function* linkProblems(application: Application, root: Record<string, unknown>):
     for (const name of [call].flat()) yield* nameProblems(name, 'dependencies', `routes.${key}.call`, root);
     for (const name of [increment].flat()) yield* nameProblems(name, 'counters', `routes.${key}.increment`, root);
   }
-  for (const [name, { url, tcp }] of Object.entries(application.dependencies ?? {})) {
+  for (const [name, { url, tcp, timeout }] of Object.entries(application.dependencies ?? {})) {
+    yield* timeoutProblems(timeout, `dependencies.${name}`);
     if (url === undefined && tcp === undefined) yield `dependencies.${name} must have url or tcp`;
     if (isFixed(url) && parseUrl(url) === undefined)
       yield `dependencies.${name}.url must be a URL such as http://api:8080/`;
@@ -126,7 +144,8 @@ function* linkProblems(application: Application, root: Record<string, unknown>):
   }
   for (const [name, counter] of Object.entries(application.counters ?? {})) {
     if (counter === 'memory') continue;
-    const { file, redis } = counter;
+    const { file, redis, timeout } = counter;
+    yield* timeoutProblems(timeout, `counters.${name}`);
     if (file === undefined && redis === undefined) yield `counters.${name} must be "memory", or have file or redis`;
     if (isFixed(file) && !file.startsWith('/')) yield `counters.${name}.file must be an absolute path`;
     if (isFixed(redis) && parseAddress(redis, REDIS_PORT) === undefined)

@@ -4,7 +4,6 @@ import { PLACEHOLDER_FORMS, type PlaceholderKind } from './placeholders.ts';
 
 export const MAX_ENTRIES = 100;
 export const MAX_TEMPLATE_LENGTH = 65_536;
-export const MAX_TIMEOUT_SECONDS = 60;
 export const DEFAULT_TIMEOUT = '5s';
 
 type JsonType = 'object' | 'array' | 'string' | 'integer';
@@ -92,8 +91,8 @@ const FALLIBLE: Record<string, Schema> = {
   timeout: {
     description: `How long to wait, including the DNS lookup. Default: ${DEFAULT_TIMEOUT}.`,
     type: ['string'],
-    pattern: `^([1-9]\\d{0,3}ms|([1-5]?\\d\\.\\d{0,2}[1-9]|[1-5]?[1-9]|[1-6]0)s)$`,
-    expected: `a duration such as 500ms or 2s, up to ${MAX_TIMEOUT_SECONDS}s`,
+    pattern: '^\\d{1,5}(\\.\\d{1,3})?m?s$',
+    expected: 'a duration such as 500ms or 2s',
   },
   failure: {
     ...fields('a map such as {status: 503, text: Try again}', {

@@ -18,4 +18,6 @@ calls:
   /checkout: http://payment:8080/pay
 # Makes the image private: Pods need these credentials in imagePullSecrets.
 # login: {username: ann, password: secret}
+# For HTML, status codes, databases and counters, add routes, dependencies and counters.
+# routes: {/hello: {html: "<h1>Hello from \${hostname}</h1>"}}
 `;
