@@ -61,7 +61,7 @@ const REFERENCE = [
 
 /** The manual, grouped by reader as in docs/README.md. */
 export const SECTIONS: readonly HelpSection[] = [
-  { heading: 'Getting started', pages: ['page', 'terminal', 'helm', 'faults'].map(manualPage) },
+  { heading: 'Getting started', pages: ['page', 'terminal', 'browser', 'helm', 'faults'].map(manualPage) },
   {
     heading: 'Learning',
     pages: ['lessons', 'exam', 'builder', 'kubeadm', 'cutaways', 'why', 'branches', 'charts'].map(manualPage),

@@ -3,8 +3,10 @@ import {
   frameOf,
   hasLanes,
   hasMapPreview,
+  isStacked,
   parseChoice,
   phoneFrameOf,
+  STRIP,
   withOpen,
   withSize,
   type Scene,
@@ -41,6 +43,20 @@ describe('frameOf', () => {
     expect(frame.timeline.taken).toBe(0);
   });
 
+  test('puts the inspector below the browser, so that the map keeps its width', () => {
+    const alone = frameOf(PROJECTOR, NO_CHOICE, { ...EXPLORE, hasBrowser: true });
+    const both = frameOf(PROJECTOR, NO_CHOICE, { ...EXPLORE, hasBrowser: true, hasInspector: true });
+    expect([isStacked(alone), isStacked(both)]).toEqual([false, true]);
+    expect(both.inspector.taken + both.browser.taken).toBe(alone.browser.taken);
+    expect(both.records.size).toBe((PROJECTOR.width - both.browser.taken) / 2);
+  });
+
+  test('shows the browser in Present, where a collapsed inspector keeps its strip', () => {
+    const frame = frameOf(PROJECTOR, { ...NO_CHOICE, alone: {} }, { ...EXPLORE, hasBrowser: true, hasInspector: true });
+    expect(opened(frame)).toEqual(['browser', 'records']);
+    expect(frame.inspector.taken).toBe(STRIP);
+  });
+
   test('follows the settings that the first release stored', () => {
     const stored =
       '{"sizes":{"palette":12,"inspector":25,"timeline":3.25,"dock":15,"records":30},"open":{"palette":false,"inspector":true}}';
@@ -70,10 +86,10 @@ describe('frameOf', () => {
 
 test('a phone shows the panels of one tab', () => {
   const scene = { ...EXPLORE, hasInspector: true };
-  const tabs = (['cluster', 'lesson', 'terminal'] as const).map((tab) =>
+  const tabs = (['cluster', 'lesson', 'terminal', 'browser'] as const).map((tab) =>
     opened(phoneFrameOf(PROJECTOR, NO_CHOICE, scene, tab)),
   );
-  expect(tabs).toEqual([['inspector'], ['lesson'], ['dock']]);
+  expect(tabs).toEqual([['inspector'], ['lesson'], ['dock'], ['browser']]);
 });
 
 test('on a phone, the charts of an example give way to a cutaway until the user opens the timeline', () => {
