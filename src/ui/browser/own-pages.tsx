@@ -19,7 +19,9 @@ const MAX_OFFERED = 6;
 export function StartPage(): ReactNode {
   const run = useRun();
   const machines = useRunState((state) => state.machines);
-  const addresses = addressesOf(useWorld('objects'), machines).slice(0, MAX_OFFERED);
+  // A node port is the same on every node.
+  const worker = machines.filter(({ role }) => role === 'worker').slice(0, 1);
+  const addresses = addressesOf(useWorld('objects'), worker).slice(0, MAX_OFFERED);
   const open = (address: Address): void => {
     // The page that follows replaces these buttons.
     document.querySelector<HTMLElement>(`.${css.bar} [aria-label="Reload"]`)?.focus();

@@ -128,7 +128,8 @@ function Strip({ recent, canExplain }: { readonly recent: readonly RecentLoad[];
         <button
           key={load.load}
           type="button"
-          style={{ background: isFailed(load) ? 'var(--fault)' : `var(--app-${load.pod?.colour ?? 0})` }}
+          style={isFailed(load) ? undefined : { background: `var(--app-${load.pod?.colour ?? 0})` }}
+ data-failed={isFailed(load) || undefined}
           title={loadText(load)}
           aria-label={`Load ${load.load}: ${loadText(load)}`}
           aria-disabled={!canExplain}
