@@ -53,7 +53,7 @@ export function App(): ReactNode {
       style={sizesOf(frame)}
       data-layout={isPhone ? 'phone' : layout}
       data-tab={isPhone ? tab : undefined}
-      data-stacked={isStacked(frame) || undefined}
+      data-shared-column={isStacked(frame) || undefined}
     >
       <Boundary part="The bar" area="bar">
         <Bar />
