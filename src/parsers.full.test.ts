@@ -17,6 +17,10 @@ import { schemaErrors } from './cli/helm/chart/schema.ts';
 import { satisfies } from './cli/helm/chart/semver.ts';
 import { userValues } from './cli/helm/chart/set-values.ts';
 import { valuesFromJson } from './cli/helm/chart/values.ts';
+import { parseTyped, resolve as resolveAddress } from './cli/terminal/browser/address.ts';
+import { CookieJar } from './cli/terminal/browser/cookies.ts';
+import { splitCss } from './cli/terminal/browser/css.ts';
+import { HtmlDocument } from './cli/terminal/browser/html.ts';
 import { HelmError } from './cli/helm/errors.ts';
 import { JsonPathError, parseJsonPath, renderJsonPath } from './lib/jsonpath.ts';
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
@@ -141,6 +145,25 @@ const LANGUAGES: readonly Language[] = [
     parseScript,
     [ShellSyntaxError],
     'a· ·;·\n·|·&&·(·)·{ ·}·$(·${a:-·$((·`·"·\'·\\·<<E·>·if ·then ·fi·for ·do ·done·case ·in ·[[ ·]]·! ·f() ·a=·&',
+  ],
+  [
+    'HTML',
+    (text) => new HtmlDocument(text).text,
+    [],
+    '<·>·</·/>·<p·<svg>·<style>·</style>·<title>·<form>·<img src=· style=·"·=· ·a·&·&lt;·<!--·url(·<!doctype',
+  ],
+  ['CSS', splitCss, [], '@import ·@font-face·url(·)·"·\'·\\·a·0·;·{·}·/*·<· ·\n'],
+  [
+    "the browser's address",
+    (text) => resolveAddress(text, parseTyped(`a.test/${text}`)),
+    [],
+    'http:·/·//·\\·..·a·:·1·@·%·%41·?·#· ·[·]·ü·\ud800',
+  ],
+  [
+    'Set-Cookie',
+    (text) => new CookieJar().store(text, { secure: false, host: 'a.test', port: 80, path: '/' }, 0),
+    [],
+    'a·=·;·, ·%·; Domain=·; Path=·; Max-Age=·; Expires=·99·-Jan-· 99:99:99·.',
   ],
   ['TOML', parseToml, [TomlError], 'a·.· = ·\n·[·]·[[·{·}·,·"·\'·"""·\\·#·1·true'],
   [

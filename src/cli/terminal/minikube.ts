@@ -209,7 +209,7 @@ async function status(task: Task): Promise<number> {
   return say(task, parts.join('\n'));
 }
 
-/** Prints the addresses of a service, or of all (`list`). Without `onlyUrls`, somebody opens the first one. */
+/** Prints the addresses of a service, or of all (`list`). Without `onlyUrls`, the browser opens the first one. */
 async function service(task: Task, ip: string, name: string, namespace: string, onlyUrls: boolean): Promise<number> {
   const isList = name === 'list';
   const text = await ask(task, ['get', 'services', ...(isList ? ['-A'] : [name, '-n', namespace]), '-o', 'json']);
@@ -232,7 +232,9 @@ async function service(task: Task, ip: string, name: string, namespace: string, 
   if (!isList) await task.sleep(2 * SECOND);
   if (onlyUrls) return say(task, urls.join('\n'));
   await task.print(table([['NAMESPACE', 'NAME', 'TARGET PORT', 'URL'], ...rows]));
-  return isList ? 0 : ((await runChild(task, ['visit', urls[0] ?? ''])) ?? 1);
+  if (isList) return 0;
+  await task.print(`🎉  Opening service ${namespace}/${name} in default browser...\n`);
+  return (await runChild(task, ['open', urls[0] ?? ''])) ?? 1;
 }
 
 async function addons(task: Task, machine: string, [verb, name = '']: readonly string[]): Promise<number> {

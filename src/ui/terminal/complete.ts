@@ -19,7 +19,21 @@ export interface Completion {
   readonly choices: readonly string[];
 }
 
-const COMMANDS = ['cat', 'clear', 'crictl', 'etcdctl', 'fault', 'helm', 'help', 'kubectl', 'ls', 'ssh', 'visit'];
+const COMMANDS = [
+  'cat',
+  'clear',
+  'crictl',
+  'etcdctl',
+  'fault',
+  'helm',
+  'help',
+  'kubectl',
+  'ls',
+  'open',
+  'ssh',
+  'visit',
+  'xdg-open',
+];
 const FAULTS = [...faults.map(({ name }) => name), 'heal'];
 
 /** Completes from the page's data and the machine's disk, without a request, so it also works while the run is paused. */
@@ -77,6 +91,9 @@ function candidates(words: readonly string[], word: string, world: World, laptop
       return rest.length === 1 ? FAULTS : [...world.machines.keys()];
     case 'visit':
       return visit(rest, world);
+    case 'open':
+    case 'xdg-open':
+      return rest.length === 1 ? world.visitors.map(({ url }) => url) : [];
     case 'ssh':
       return rest.length === 1 ? [...world.machines.keys()] : [];
     default: {

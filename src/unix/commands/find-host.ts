@@ -21,16 +21,20 @@ export async function findHost(
 export const loopbackFor = (host: string): string | undefined =>
   /\.localhost\.?$/i.test(host) ? '127.0.0.1' : undefined;
 
-/** As `findHost`, for a download. A public name that our internet lacks may well exist, so the user shouldn't blame DNS. */
+/** As `findHost`, for a download. */
 export function findSite(task: Task, host: string): Promise<string | undefined> {
+  return findHost(task, host, async () => {
+    const hint = unknownSiteHint(task, host);
+    if (hint !== undefined) await task.printError(`${task.name}: ${hint}\n`);
+  });
+}
+
+/** A public name that our internet lacks may well exist, so the user shouldn't blame DNS. */
+export function unknownSiteHint(task: Task, host: string): string | undefined {
   // In a Pod, `web.dev` is more likely a Service.
   const publicName = task.context.program === undefined ? PUBLIC_NAME : /\.(?:com|io|net|org)$/;
-  return findHost(task, host, async () => {
-    if (publicName.test(host))
-      await task.printError(
-        `${task.name}: Kubarium's internet has only a few well-known sites, and ${host} isn't one of them. A name of your own belongs in /etc/hosts.\n`,
-      );
-  });
+  if (!publicName.test(host)) return undefined;
+  return `Kubarium's internet has only a few well-known sites, and ${host} isn't one of them. A name of your own belongs in /etc/hosts.`;
 }
 
 const PUBLIC_NAME = /\.(?:app|cloud|com|dev|edu|info|net|org|run|tech|[a-z]{2})$/;

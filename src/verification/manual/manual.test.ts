@@ -15,6 +15,7 @@ import {
   MAX_WAITING_VISITS,
   MOST_VISITORS,
 } from '../../api/visitors.ts';
+import * as browser from '../../cli/terminal/browser/limits.ts';
 import { MAX_STEPS as TEMPLATE_STEPS } from '../../cli/text/template/limits.ts';
 import { parseTable, type Settings } from '../../client/command-line/settings.ts';
 import { MAX_INPUTS, parseRecording } from '../../recording/recording.ts';
@@ -100,6 +101,18 @@ const LIMITS = [
   ['ingress-nginx', `tries a request ${MAX_TRIES} times at most`],
   ['Elasticsearch', `keeps the newest ${count(MOST_DOCUMENTS)} documents per index`],
   ['Prometheus', `keeps the newest ${count(MOST_POINTS)} to ${count(2 * MOST_POINTS)} samples per series`],
+  [
+    'A page in the browser',
+    `${mebibytes(browser.MAX_PAGE_SIZE)} with its images, ${count(browser.MAX_ELEMENTS)} elements, ${browser.MAX_NESTING} levels, ${browser.MAX_ATTRIBUTES} attributes per element`,
+  ],
+  [
+    'One load in the browser',
+    `${browser.MAX_REDIRECTS} redirects, ${browser.MAX_SUBRESOURCES} style sheets and images, ${count(browser.MAX_REFERENCES)} references to them`,
+  ],
+  [
+    'The browser',
+    `${browser.MAX_COOKIES} cookies of ${browser.MAX_COOKIE_SIZE / 1024} KiB, ${browser.MAX_HISTORY} pages of history, ${count(browser.MAX_URL_LENGTH)} characters per URL`,
+  ],
   ['Download', `${download.MAX_MB} MB, ${download.TIMEOUT_SECONDS} s of real time`],
   ['`git clone`', `${clone.MAX_FILES} files of ${clone.MAX_FILE_MB} MB, ${clone.MAX_TOTAL_MB} MB in total`],
   ['Dropped files', FILE_LIMITS],

@@ -44,7 +44,8 @@ export function resolve(href: string, base?: Address): Address | undefined {
   if (reference === '' && query === '') return { ...base, fragment };
   const basePath = withoutQuery(base.path);
   const folder = reference.startsWith('/') ? '' : basePath.slice(0, basePath.lastIndexOf('/') + 1);
-  return { ...base, path: normalize(reference === '' ? basePath : folder + reference, query), fragment };
+  const path = normalize(reference === '' ? basePath : folder + reference, query);
+  return path.length > MAX_URL_LENGTH ? undefined : { ...base, path, fragment };
 }
 
 function parseAbsolute(reference: string, query: string, fragment: string): Address | undefined {

@@ -1,7 +1,7 @@
 import type { BrowserInput } from '../../../api/browser.ts';
 import { formatUrl } from '../../../lib/url.ts';
 import type { LoadEndNote, LoadStartNote } from '../../../sim/browser-notes.ts';
-import { SECOND, type Cancel, type Deferred, type Env } from '../../../sim/env.ts';
+import { SECOND, type Cancel, type Deferred, type Env, type Micros } from '../../../sim/env.ts';
 import type { FileSystem } from '../../../unix/file-system.ts';
 import { EMPTY_SOURCE, NULL_SINK } from '../../../unix/pipe.ts';
 import { runTask, Task, type ContainerContext } from '../../../unix/task.ts';
@@ -38,7 +38,7 @@ export class Browser {
   #running: { readonly task: Task; readonly entry: Entry; readonly isNew: boolean; readonly end: LoadEnd } | undefined;
   #loads = 0;
   #isRepeating = false;
-  #cancelRepeat: Cancel | undefined;
+  #cancelTimer: Cancel | undefined;
   #reportedState = '';
 
   constructor(env: Env, fs: FileSystem) {
@@ -70,10 +70,16 @@ export class Browser {
         this.#profile.logins.set(originOf(this.#shown.entry.address), `${input.user}:${input.password}`);
         return this.#reload('user');
       case 'trust':
-        if (this.#shown?.rejected === undefined) return;
-        this.#profile.trusted.set(this.#shown.rejected.host, this.#shown.rejected.pem);
-        return this.#reload('user');
+        return this.#trust();
     }
+  }
+
+  #trust(): void {
+    if (this.#shown?.rejected === undefined) return;
+    const { host, pem } = this.#shown.rejected;
+    const { trusted } = this.#profile;
+    trusted.set(host, [...(trusted.get(host) ?? []), pem]);
+    this.#reload('user');
   }
 
   /** The address of the page that is shown. */
@@ -114,7 +120,7 @@ export class Browser {
   #setRepeating(on: boolean): void {
     if (on === this.#isRepeating) return;
     this.#isRepeating = on && methodOf(this.#shown?.entry) === 'GET';
-    this.#cancelRepeat?.();
+    this.#cancelTimer?.();
     this.#reportState();
     if (this.#isRepeating && this.#running === undefined) this.#reload('repeat');
   }
@@ -122,7 +128,7 @@ export class Browser {
   /** `isNew`: the page that is shown goes into the history. */
   #load(entry: Entry, by: LoadStartNote['by'], isNew = false): LoadEnd['promise'] {
     const env = this.#env;
-    this.#cancelRepeat?.();
+    this.#cancelTimer?.();
     this.#running?.task.kill('KILL');
     this.#running?.end.resolve(undefined);
     const streams = { stdin: EMPTY_SOURCE, stdout: NULL_SINK, stderr: NULL_SINK, tty: false };
@@ -142,13 +148,15 @@ export class Browser {
       env.because(request, () => env.trace(note));
       this.#show(loaded, isNew, env.uptime() - startedAt);
       end.resolve(note);
+      // A page beyond a limit may still have requests under way.
+      task.kill('KILL');
       return 0;
     };
     env.spawn(async () => void (await runTask(task, run)));
     return end.promise;
   }
 
-  #show(loaded: Loaded, isNew: boolean, duration: number): void {
+  #show(loaded: Loaded, isNew: boolean, duration: Micros): void {
     const previous = this.#shown?.entry;
     if (isNew && previous !== undefined && urlOf(previous) !== urlOf(loaded.entry)) this.#history.push(previous);
     if (this.#history.length > MAX_HISTORY) this.#history.shift();
@@ -156,12 +164,19 @@ export class Browser {
     this.#running = undefined;
     this.#isRepeating &&= methodOf(loaded.entry) === 'GET';
     this.#reportState();
-    if (!this.#isRepeating) return;
-    const isLate = loaded.result.kind === 'failure' || duration >= REPEAT_INTERVAL;
-    // Nobody asked for each of the repeated loads, so they have no cause.
-    this.#cancelRepeat = this.#env.because(undefined, () =>
-      this.#env.after(isLate ? REPEAT_INTERVAL : REPEAT_INTERVAL - duration, () => this.#reload('repeat')),
-    );
+    const { result, refresh } = loaded;
+    const isLate = result.kind === 'failure' || duration >= REPEAT_INTERVAL;
+    if (this.#isRepeating) this.#schedule(REPEAT_INTERVAL - (isLate ? 0 : duration), () => this.#reload('repeat'));
+    else if (refresh !== undefined)
+      this.#schedule(
+        Math.max(refresh.delay, REPEAT_INTERVAL),
+        () => void this.#load({ address: refresh.address }, 'repeat'),
+      );
+  }
+
+  /** Nobody asks for each of these loads, so they have no cause. */
+  #schedule(delay: Micros, load: () => void): void {
+    this.#cancelTimer = this.#env.because(undefined, () => this.#env.after(delay, load));
   }
 
   #reportState(): void {

@@ -1,14 +1,15 @@
 import { textToBase64 } from '../../../lib/base64.ts';
-import { limitText, MEBIBYTE } from '../../../lib/limits.ts';
 import type { FailureResult, LoadFailure } from '../../../sim/browser-notes.ts';
 import { continueUnder } from '../../../sim/continue-under.ts';
 import { SECOND, SYSTEM_AUTHORITIES } from '../../../sim/env.ts';
-import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
+import { NO_TLS, RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
 import { fetchUrl, redirectOf } from '../../../unix/commands/fetch.ts';
-import { findHost, loopbackFor } from '../../../unix/commands/find-host.ts';
+import { findHost, loopbackFor, unknownSiteHint } from '../../../unix/commands/find-host.ts';
 import type { Task } from '../../../unix/task.ts';
 import { formatAddress, originOf, resolve, type Address } from './address.ts';
-import { MAX_PAGE_SIZE, MAX_REDIRECTS } from './limits.ts';
+import { describeUntrusted, fetchCertificate } from './certificate.ts';
+import { CookieJar } from './cookies.ts';
+import { MAX_PAGE_SIZE, MAX_REDIRECTS, PAGE_TOO_LARGE } from './limits.ts';
 
 const CONNECT_TIMEOUT = 5 * SECOND;
 const RESPONSE_TIMEOUT = 30 * SECOND;
@@ -19,7 +20,7 @@ const ACCEPT = {
   image: 'image/webp,image/svg+xml,image/*,*/*;q=0.8',
 };
 
-export type Destination = keyof typeof ACCEPT;
+type Destination = keyof typeof ACCEPT;
 
 export interface PageRequest {
   readonly address: Address;
@@ -49,8 +50,9 @@ export const failure = (reason: LoadFailure, detail?: string): Failure => ({
 export class Profile {
   /** `user:password` by origin. */
   readonly logins = new Map<string, string>();
-  /** The certificate that the user has accepted, by host. */
-  readonly trusted = new Map<string, string>();
+  /** The certificates that the user has accepted, by host. */
+  readonly trusted = new Map<string, readonly string[]>();
+  readonly cookies = new CookieJar();
 }
 
 /** Sends the requests of one load, each over a new connection and under a cause of its own. */
@@ -67,7 +69,7 @@ export class Client {
   }
 
   /** Follows redirects. `cause` is that of the first request. */
-  async fetch(
+  async request(
     first: PageRequest,
     destination: Destination,
     cause = this.step(formatAddress(first.address)),
@@ -81,7 +83,12 @@ export class Client {
       if ('kind' in response || location === undefined) return { request, cause, response };
       const address = resolve(location, request.address);
       if (address === undefined) return { request, cause, response: failure('invalid-url') };
-      if (redirects === MAX_REDIRECTS) return { request, cause, response: failure('too-many-redirects') };
+      if (redirects === MAX_REDIRECTS)
+        return {
+          request,
+          cause,
+          response: failure('too-many-redirects', `The browser follows at most ${MAX_REDIRECTS} redirects.`),
+        };
       // Only 307 and 308 repeat a POST.
       request = response.status >= 307 ? { ...request, address } : { address };
       cause = this.step(formatAddress(address));
@@ -95,39 +102,64 @@ export class Client {
   }
 
   async #send(request: PageRequest, destination: Destination): Promise<HttpResponse | Failure> {
-    const { address, form } = request;
-    let reason: LoadFailure = 'unknown-name';
-    const ip =
-      loopbackFor(address.host) ?? (await findHost(this.task, address.host, undefined, () => (reason = 'dns-timeout')));
-    if (ip === undefined) return failure(reason);
+    const { address } = request;
+    const { host } = address;
+    let unresolved = failure('unknown-name', unknownSiteHint(this.task, host));
+    const onTimeout = (): void => void (unresolved = failure('dns-timeout'));
+    const ip = loopbackFor(host) ?? (await findHost(this.task, host, undefined, onTimeout));
+    if (ip === undefined) return unresolved;
     try {
-      const response = await fetchUrl(this.task, {
-        method: form === undefined ? 'GET' : 'POST',
-        url: address,
-        ip,
-        headers: this.#headers(request, destination),
-        body: form ?? '',
-        timeout: RESPONSE_TIMEOUT,
-        connectTimeout: CONNECT_TIMEOUT,
-        tls: { authorities: SYSTEM_AUTHORITIES },
-      });
-      if (response.body.length > MAX_PAGE_SIZE)
-        return failure('too-large', `${limitText(`${MAX_PAGE_SIZE / MEBIBYTE} MiB for a page`)}.`);
-      const headers = Object.entries(response.headers).map(([name, value]) => [name.toLowerCase(), value] as const);
-      return { ...response, headers: Object.fromEntries(headers) };
+      return await this.#exchange(request, ip, destination);
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;
-      return failure(reasonOf(error));
+      if (error.tls === undefined || !address.secure) return failure(reasonOf(error));
+      const pem = error.tls === NO_TLS ? undefined : await fetchCertificate(this.task, address, ip, CONNECT_TIMEOUT);
+      return this.#reject(host, pem) ?? failure('tls');
     }
   }
 
+  async #exchange(request: PageRequest, ip: string, destination: Destination): Promise<HttpResponse | Failure> {
+    const { address, form } = request;
+    const { trusted, cookies } = this.#profile;
+    let certificate: string | undefined;
+    const response = await fetchUrl(this.task, {
+      method: form === undefined ? 'GET' : 'POST',
+      url: address,
+      ip,
+      headers: this.#headers(request, destination),
+      body: form ?? '',
+      timeout: RESPONSE_TIMEOUT,
+      connectTimeout: CONNECT_TIMEOUT,
+      // The transport knows no exceptions, so the browser checks the certificate of such a host itself.
+      tls: trusted.has(address.host) ? {} : { authorities: SYSTEM_AUTHORITIES },
+      seen: (shown) => (certificate = shown),
+    });
+    const rejection = address.secure && trusted.has(address.host) ? this.#reject(address.host, certificate) : undefined;
+    if (rejection !== undefined) return rejection;
+    if (response.body.length > MAX_PAGE_SIZE) return failure('too-large', `${PAGE_TOO_LARGE}.`);
+    const headers = Object.fromEntries(
+      Object.entries(response.headers).map(([name, value]) => [name.toLowerCase(), value]),
+    );
+    cookies.store(headers['set-cookie'] ?? '', address, this.task.env.now());
+    return { ...response, headers };
+  }
+
+  /** Returns undefined if the certificate is valid, or if the user has accepted it. */
+  #reject(host: string, pem: string | undefined): Failure | undefined {
+    if (pem === undefined || this.#profile.trusted.get(host)?.includes(pem)) return undefined;
+    const certificate = describeUntrusted(pem, host, this.task.env.now());
+    return certificate && { ...failure('certificate'), certificate, rejected: { host, pem } };
+  }
+
   #headers({ address, form }: PageRequest, destination: Destination): Record<string, string> {
-    const { logins } = this.#profile;
+    const { logins, cookies } = this.#profile;
+    const cookie = cookies.headerFor(address, this.task.env.now());
     if (address.login !== undefined) logins.set(originOf(address), address.login);
     const login = logins.get(originOf(address));
     return {
       'user-agent': USER_AGENT,
       accept: ACCEPT[destination],
+      ...(cookie !== '' && { cookie }),
       ...(login !== undefined && { authorization: `Basic ${textToBase64(login)}` }),
       ...(form !== undefined && {
         'content-type': 'application/x-www-form-urlencoded',
