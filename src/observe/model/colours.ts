@@ -1,9 +1,13 @@
 import type { OwnerReference, Pod } from '../../api/types.gen.ts';
+import { isSystem } from '../selectors/system-namespaces.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
 import type { StoredObject, World } from './world.ts';
 
-/** tokens.css has `--app-1` up to this number. */
-export const COLOURS = 8;
+/** The numbers of `--app-N` in tokens.css, in order of preference. Purple (3) is saved for an application's second version. */
+const FOR_APPLICATIONS = [1, 2, 4, 7, 5, 6, 8, 3];
+const FOR_VERSIONS = [3, 1, 2, 4, 7, 5, 6, 8];
+/** Add-ons often start before the user's applications, and must not take the colours that those prefer. */
+const FOR_ADD_ONS = [8, 6, 5, 7];
 /** `--app-0` is grey: for the cluster's own pods, and for pods that the API has forgotten. */
 export const NO_COLOUR = 0;
 
@@ -53,7 +57,8 @@ function parentOfJob(world: World, namespace: string, name: string): string | un
 const SIBLING = 100;
 
 function rarestColour(world: World, pod: Partial<Pod>): number {
-  const uses = Array.from({ length: COLOURS }, () => 0);
+  const uses = new Map<number, number>();
+  let hasSibling = false;
   const counted = new Set<string>();
   const application = applicationOf(pod);
   for (const stored of world.pods.values()) {
@@ -62,15 +67,20 @@ function rarestColour(world: World, pod: Partial<Pod>): number {
     const colour = world.colours.get(revision);
     if (colour === undefined || counted.has(revision)) continue;
     counted.add(revision);
-    uses[colour - 1] = (uses[colour - 1] ?? 0) + (applicationOf(other) === application ? SIBLING : 1);
+    const isSibling = applicationOf(other) === application;
+    hasSibling ||= isSibling;
+    uses.set(colour, (uses.get(colour) ?? 0) + (isSibling ? SIBLING : 1));
   }
-  return uses.indexOf(Math.min(...uses)) + 1;
+  const preferred = hasSibling ? FOR_VERSIONS : FOR_APPLICATIONS;
+  const choices = isSystem(pod.metadata?.namespace ?? '') ? FOR_ADD_ONS : preferred;
+  return choices.reduce((best, colour) => ((uses.get(colour) ?? 0) < (uses.get(best) ?? 0) ? colour : best));
 }
 
 function applicationOf(pod: Partial<Pod>): string {
   const { namespace = '', name = '', labels } = pod.metadata ?? {};
   const owner = controllerOf(pod)?.name ?? name;
-  return `${namespace}/${owner.replace(`-${labels?.['pod-template-hash']}`, '')}`;
+  // A canary is a second Deployment, such as shop-v2 beside shop-v1.
+  return `${namespace}/${owner.replace(`-${labels?.['pod-template-hash']}`, '').replace(/-(v\d+|canary|stable)$/, '')}`;
 }
 
 /** Forgets the older half of the revisions, except for those that have pods. */

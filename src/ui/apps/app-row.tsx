@@ -28,18 +28,21 @@ interface Props {
   readonly width: number;
   readonly height: number;
   readonly compact: boolean;
+  readonly isLarge: boolean;
+  /** The arrow of a call runs between this row and the one above. */
+  readonly hasArrowAbove: boolean;
 }
 
 /** The calls of a row are a new list each time. */
 const isSame = (a: Props, b: Props): boolean =>
-  (['row', 'place', 'columns', 'width', 'height', 'compact'] as const).every((name) => a[name] === b[name]) &&
+  (['row', 'place', 'columns', 'width', 'height', 'compact', 'isLarge', 'hasArrowAbove'] as const).every((name) => a[name] === b[name]) &&
   JSON.stringify(a.calls) === JSON.stringify(b.calls);
 
 /** An owner with its revisions at the left, and their pods in the columns of their machines. */
 export const AppRow = memo(function AppRow(props: Props): ReactNode {
-  const { row, place, order, calls, columns, width, height, compact } = props;
+  const { row, place, order, calls, columns, width, height, compact, isLarge, hasArrowAbove } = props;
   const details = useDetails();
-  const lines = compact ? row.lines.filter(({ pods }, i, all) => pods.length > 0 || i === all.length - 1) : row.lines;
+  const lines = compact || isLarge ? linesInUse(row) : row.lines;
   const cells = lines.map(({ pods }) => {
     const byNode = groupBy(pods, ({ node }) => node);
     return columns.map(({ hosts }) => hosts.flatMap((host) => byNode.get(host) ?? []));
@@ -60,13 +63,15 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
       style={{
         gridArea: place,
         order,
-        gridTemplateRows: `repeat(${lines.length + 2}, auto)`,
+        gridTemplateRows: `auto repeat(${lines.length}, ${isLarge && !isSingle ? '1fr' : 'auto'}) auto`,
         ...tint(colour),
         ...{ '--tile': `${tile ?? 0}em` },
       }}
       aria-label={`${row.kind} ${row.name}`}
       data-anchor={row.id}
       data-stale={row.stale || undefined}
+      data-revisions={lines.length}
+      data-arrow-above={hasArrowAbove || undefined}
       onKeyDown={moveAmongPods}
     >
       <div className={css.heads}>
@@ -75,6 +80,7 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
       </div>
       {lines.map((line, i) => (
         <Fragment key={line.id}>
+          {isLarge && !isSingle && <i className={css.band} style={{ gridRow: i + 2, ...tint(line.colour) }} />}
           {line.title !== '' && !(compact && isSingle) && <LineLabel line={line} place={i + 2} />}
           {cells[i]?.map(
             (pods, column) =>
@@ -112,6 +118,12 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
   );
 }, isSame);
 
+/** Leaves out the revisions without Pods, except for one that is being rolled out. A row without any Pods keeps its newest. */
+function linesInUse({ lines }: Row): readonly Line[] {
+  const used = lines.filter(({ pods, age }) => pods.length > 0 || age === 'new');
+  return used.length > 0 ? used : lines.toSorted((a, b) => (a.revision ?? 0) - (b.revision ?? 0)).slice(-1);
+}
+
 /** The pods of a row are one stop of the Tab key. The arrow keys move among them. */
 function moveAmongPods(event: KeyboardEvent<HTMLElement>): void {
   const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
@@ -129,9 +141,12 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
     <div className={css.head}>
       <button {...choose} disabled={row.key === undefined} className={css.owner} title={image}>
         <small>
-          {kind}
-          {namespace === 'default' || namespace === '' ? '' : ` in ${namespace}`} ·{' '}
-          <span data-bad={bad || undefined}>{schedule === undefined ? state : <NextRun cronJob={schedule} />}</span>
+          <span className={css.kind}>
+            {kind}
+            {namespace === 'default' || namespace === '' ? '' : ` in ${namespace}`}
+          </span>
+          <span className={css.dot}> · </span>
+          <span className={css.state} data-bad={bad || undefined}>{schedule === undefined ? state : <NextRun cronJob={schedule} />}</span>
         </small>{' '}
         <b translate="no">{name}</b>
       </button>
@@ -201,7 +216,13 @@ function LineLabel({ line, place }: { readonly line: Line; readonly place: numbe
         {line.title}
       </span>{' '}
       <small>
-        {line.kind !== undefined && <span>{line.kind}, </span>}
+        {line.revision !== undefined && (
+          <span className={css.revision}>
+            {line.kind !== undefined && <span className={css.kind}>{line.kind}, </span>}
+            revision {line.revision}
+            <span className={css.dot}> · </span>
+          </span>
+        )}
         {line.detail}
       </small>
       {line.progress !== undefined && (

@@ -4,10 +4,13 @@ import type { Dial } from '../../observe/model/world.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
+import { SECOND } from '../../sim/env.ts';
+import { useLayout } from '../widgets/panes/frame-store.ts';
+import { arrangeLarge } from './large-arrangement.ts';
 import { arrange, CALLS_MARGIN, MIN_GRID_WIDTH, SHRINK, stacked } from './arrangement.ts';
-import { callNote, callsOf } from './calls.ts';
+import { callNote, callsOf, rowsApart } from './calls.ts';
 import { columnsOf } from './columns.ts';
-import { useRun, useRunState, useView } from '../session/use-run.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useOutageNow, useSlowTick, useWorld } from '../session/use-world.ts';
 import { Consequence } from '../machines/consequence.tsx';
 import { startPodDrag } from '../palette/pod-drag.ts';
@@ -68,7 +71,14 @@ function Grid({
   const machines = useRunState((state) => state.machines);
   const tick = useSlowTick(3);
   const now = useOutageNow();
-  const room = [size.width, size.height, apps.rows.length, details].join();
+  const isPresent = useLayout() === 'present';
+  const isRunning = useTrace(({ status }) => status.running);
+  // Every new Pod lacks a node for a moment, which must not move the large picture's columns.
+  const waiting = apps.pods.filter(({ node }) => node === '');
+  const hasWaitingPods = waiting.some(({ createdAt }) => !isRunning || world.now - createdAt >= SECOND);
+  // The large picture grows again after a rollout or an outage.
+  const story = isPresent && [apps.pods.length, apps.pods.every(({ word }) => word === ''), world.faults.size];
+  const room = [size.width, size.height, apps.rows.length, details, story].join();
   const [limit, setLimit] = useState({ room, scale: Infinity });
   const maxScale = limit.room === room ? limit.scale : Infinity;
   const sources = { world, objects: apps.objects, machines, belief, now };
@@ -79,9 +89,13 @@ function Grid({
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
   // A component knows objects. It does not see the traffic.
   const calls = belief ? [] : callsOf(world, apps, lookup);
-  const { lanes, template, scale, compact, isTight, isLow, machineWidth, rowHeight } = isStacked
+  const large = isPresent ? arrangeLarge({ apps, calls, columns, hasWaitingPods }, size, maxScale) : undefined;
+  const { lanes, template, scale, compact, isTight, isLow, machineWidth, rowHeight, isLarge = false } = isStacked
     ? stacked(apps, size)
-    : arrange(apps, calls, columns, size, maxScale);
+    : (large ?? arrange(apps, calls, columns, size, maxScale));
+  const hidesWaiting = isLarge && !hasWaitingPods;
+  const hasArrowAbove = (i: number): boolean =>
+    calls.some((call) => rowsApart(apps, call) === 1 && [call.from.id, call.row].every((id) => order.indexOf(id) === i || order.indexOf(id) === i - 1));
   // Notes and labels make rows higher than planned. The picture shrinks for them, and stays so until the room changes.
   useLayoutEffect(() => {
     const { clientHeight = 0, scrollHeight = 0 } = scroller.current ?? {};
@@ -101,16 +115,18 @@ function Grid({
           gridTemplateColumns: template,
           gridTemplateRows: rows,
           fontSize: `${scale}em`,
-          paddingLeft: calls.length > 0 ? `${CALLS_MARGIN}em` : 0,
+          paddingLeft: calls.length > 0 && !isLarge ? `${CALLS_MARGIN}em` : 0,
         }}
         data-stacked={isStacked || undefined}
         data-zones={columns.some(({ zone }) => zone) || undefined}
         data-compact={compact || undefined}
         data-tight={isTight || undefined}
+        data-large={isLarge || undefined}
+        data-hides-waiting={hidesWaiting || undefined}
       >
         {columns.map(
           (column, i) =>
-            (column.id !== '' || apps.pods.some(({ node }) => node === '')) && (
+            (column.id !== '' || (waiting.length > 0 && !hidesWaiting)) && (
               <MachineColumn
                 key={column.id}
                 column={column}
@@ -138,12 +154,15 @@ function Grid({
             height={rowHeight}
             width={machineWidth}
             compact={compact}
+            isLarge={isLarge}
+            hasArrowAbove={isLarge && hasArrowAbove(i)}
           />
         ))}
-        <Cards cards={apps.cards} lanes={lanes} order={order} />
+        <Cards cards={apps.cards} lanes={lanes} order={order} isLarge={isLarge} />
         {order.length === 0 && <Empty lanes={lanes.length} />}
         <Links
           isStacked={isStacked}
+          isLarge={isLarge}
           apps={apps}
           calls={calls}
           shape={`${template} ${scale} ${rowHeight} ${details} ${JSON.stringify(columns.map(({ remarks }) => remarks))}`}

@@ -18,6 +18,8 @@ export interface Arrangement {
   /** Each revision gets one line. */
   readonly isTight: boolean;
   readonly isLow: boolean;
+  /** For a projector: large text, and only what the story needs. */
+  readonly isLarge?: boolean;
   readonly machineWidth: number;
   /** The height that a row can count on. */
   readonly rowHeight: number;
@@ -121,7 +123,7 @@ export function stacked(apps: Apps, { width }: Size): Arrangement {
 }
 
 /** Each kind of card has a lane. In a narrow pane, the cards before the Services share one, and at last all cards do. */
-function laneChoices({ cards }: Apps): Lane[][] {
+export function laneChoices({ cards }: Apps): Lane[][] {
   const used = new Set(cards.map(({ kind }) => kind));
   const kinds = (['visitors', 'balancer', 'ingress', 'gateway', 'route', 'service'] as const).filter((kind) =>
     used.has(kind),

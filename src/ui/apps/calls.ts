@@ -14,7 +14,6 @@ import { podsOfRow, type Row } from './model.ts';
 export interface Call {
   readonly id: string;
   readonly from: Row;
-  readonly colour: number;
   /** The id of the Service's card, or of the row if the caller dials a pod directly. */
   readonly to: string;
   /** The id of the row that gets it, and the name by which the caller knows it. */
@@ -52,13 +51,18 @@ function callReader({ rows, services }: Apps): (dial: Dial) => Call | undefined 
     return {
       id: `call ${caller.row.id} ${to}`,
       from: caller.row,
-      colour: caller.pod.colour,
       to,
       row,
       name: service?.name ?? callee?.name ?? '',
       dial,
     };
   };
+}
+
+/** 1 if the two rows of a call are neighbours. Undefined if it calls a Service that has no row. */
+export function rowsApart({ rows }: Apps, { from, row }: Call): number | undefined {
+  const to = rows.findIndex(({ id }) => id === row);
+  return to < 0 ? undefined : Math.abs(to - rows.indexOf(from));
 }
 
 /** A call as the caller's row says it. */

@@ -17,10 +17,11 @@ interface Props {
   readonly lanes: readonly Lane[];
   /** Ids of the grid's rows. */
   readonly order: readonly string[];
+  readonly isLarge: boolean;
 }
 
 /** The way of the traffic, left of the rows: visitors, load balancers, Ingresses, Gateways, routes and Services. */
-export function Cards({ cards, lanes, order }: Props): ReactNode {
+export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
   const { visitors } = useWorld('machines');
   const reached = new Set(cards.flatMap(({ kind, next }) => (kind === 'visitors' || kind === 'ingress' ? next : [])));
   for (const { id, next } of cards) if (reached.has(id)) for (const one of next) reached.add(one);
@@ -31,7 +32,10 @@ export function Cards({ cards, lanes, order }: Props): ReactNode {
   const isFree = (row: string, j: number): boolean => cardsAt(row, j).length === 0;
   return order.flatMap((row, i) =>
     lanes.map((lane, j) => {
-      const own = cardsAt(row, j);
+      // Large cards would stretch the row beside them, so a lane with several kinds of cards takes the whole height.
+      const isWhole = isLarge && lane.length > 1;
+      if (isWhole && i > 0) return null;
+      const own = isWhole ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind))) : cardsAt(row, j);
       if (own.length === 0) return null;
       // A route and the cards before it stand beside all its backends, so that they make no row tall.
       const backends = lane.includes('service') ? [] : backendRows(cards, row);
@@ -40,8 +44,9 @@ export function Cards({ cards, lanes, order }: Props): ReactNode {
         <div
           key={`${row} ${j}`}
           data-shared={lane.length > 1 || undefined}
+          data-whole={isWhole || undefined}
           className={css.stack}
-          style={{ gridArea: `${i + 2} / ${j + 1} / ${(end < 0 ? order.length : end) + 2}`, order: i * 2 + 1 }}
+          style={{ gridColumn: j + 1, gridRow: isWhole ? '1 / -1' : `${i + 2} / ${(end < 0 ? order.length : end) + 2}`, order: i * 2 + 1 }}
         >
           {own.map((card) =>
             card.kind === 'visitors' ? (
@@ -50,6 +55,7 @@ export function Cards({ cards, lanes, order }: Props): ReactNode {
               <ObjectCard
                 key={card.id}
                 card={card}
+                isLarge={isLarge}
                 invites={card.kind !== 'gateway' && card.visits.length > 0 && !isVisited(card)}
               />
             ),
@@ -66,13 +72,19 @@ function backendRows(cards: readonly Card[], row: string): string[] {
   return cards.flatMap((card) => (ids.includes(card.id) ? card.row : []));
 }
 
-function ObjectCard({ card, invites }: { readonly card: Card; readonly invites: boolean }): ReactNode {
+interface CardProps {
+  readonly card: Card;
+  readonly invites: boolean;
+  readonly isLarge: boolean;
+}
+
+function ObjectCard({ card, invites, isLarge }: CardProps): ReactNode {
   const run = useRun();
   const isExercise = useVeil() === 'exercise';
   const { id, key, kind, title, lines, visits } = card;
   // The rest is a Service's selector.
   const details = useDetails();
-  const over = (isExercise || details) && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
+  const over = (isExercise || details || isLarge) && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
   const isBroken = (kind === 'gateway' || kind === 'route') && lines.some(({ bad }) => bad);
   const commands = (kind === 'service' ? visits.slice(0, 1) : visits).map((visit) => visitCommand(visit));
   return (

@@ -8,7 +8,6 @@ import { useTrace, useView } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Target } from '../../observe/model/target.ts';
-import { tint } from './choose.ts';
 import css from './links.module.css';
 import { callWay, createRuler, type Ruler } from './measure.ts';
 import { Requests } from './requests.tsx';
@@ -21,13 +20,14 @@ interface Props {
   readonly shape: string;
   /** Lines would cross the texts of stacked rows, so only neighbours get an arrow. */
   readonly isStacked: boolean;
+  readonly isLarge: boolean;
 }
 
 /** With more calls, only barred ones and those of the selected row have a line. */
 const MAX_CALL_LINES = 4;
 
 /** The lines between the cards and rows, drawn where the browser has placed them. */
-export function Links({ apps, calls, shape, isStacked }: Props): ReactNode {
+export function Links({ apps, calls, shape, isStacked, isLarge }: Props): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const [ruler, setRuler] = useState<Ruler>();
   const selected = useView((view) => view.selected);
@@ -38,11 +38,11 @@ export function Links({ apps, calls, shape, isStacked }: Props): ReactNode {
     if (grid === null || grid === undefined) return undefined;
     // An observer reports once at its start, after the browser's own layout and before the paint.
     // A later render would leave the lines in their old places for a frame.
-    const observer = new ResizeObserver(() => flushSync(() => setRuler(createRuler(grid))));
+    const observer = new ResizeObserver(() => flushSync(() => setRuler(createRuler(grid, isLarge))));
     // A card or a machine's head that gets another line moves the rows, but the grid keeps its size.
     for (const part of [grid, ...grid.querySelectorAll('[data-anchor], [data-look] > *')]) observer.observe(part);
     return () => observer.disconnect();
-  }, [apps, shape, callShape]);
+  }, [apps, shape, callShape, isLarge]);
   return (
     <>
       <svg ref={svg} className={css.links} aria-hidden="true">
@@ -102,21 +102,15 @@ function Streams({ apps, ruler, isStacked }: Pick<Props, 'apps' | 'isStacked'> &
 }
 
 function Arrow({ points, size }: { readonly points: readonly Point[]; readonly size: number }): ReactNode {
-  const [x, y] = points.at(-1) ?? [];
-  if (x === undefined || y === undefined) return null;
-  const wing = size * 0.3;
-  const pointsDown = points.at(-2)?.[0] === x;
-  const head: Point[] = pointsDown
-    ? [
-        [x - wing, y - wing - 1],
-        [x, y - 1],
-        [x + wing, y - wing - 1],
-      ]
-    : [
-        [x - wing - 1, y - wing],
-        [x - 1, y],
-        [x - wing - 1, y + wing],
-      ];
+  const [before, end] = points.slice(-2);
+  if (before === undefined || end === undefined) return null;
+  const [dx, dy] = [Math.sign(end[0] - before[0]), Math.sign(end[1] - before[1])];
+  const [x, y, wing] = [end[0] - dx, end[1] - dy, size * 0.3];
+  const head: Point[] = [
+    [x - (dx + dy) * wing, y - (dy + dx) * wing],
+    [x, y],
+    [x - (dx - dy) * wing, y - (dy - dx) * wing],
+  ];
   return <path d={pathText(points) + pathText(head)} />;
 }
 
@@ -131,8 +125,8 @@ function CallLink({ call, ruler, lane }: { readonly call: Call; readonly ruler: 
   const isBarred = useVeil() !== 'exercise' && barred.length > 0;
   const arm = ruler.em * 0.5;
   return (
-    <g className={css.call} style={tint(call.colour)}>
-      <Arrow points={open} size={ruler.em} />
+    <g className={css.call} data-call-arrow={call.name}>
+      <Arrow points={open} size={ruler.em * 1.4} />
       {isBarred && (
         <>
           <path d={pathText(barred)} />

@@ -40,6 +40,7 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width,
       aria-label={isNarrow ? all : undefined}
       data-target={machine && targetId(machine)}
       data-look={look}
+      data-short={column.short}
       data-name={id === '' ? undefined : name}
       data-narrow={isNarrow || undefined}
       data-low={isLow || undefined}

@@ -1,16 +1,18 @@
 import { wallOf, type Call } from './calls.ts';
-import { along, callLine, landing, linkBetween, type Box, type Point } from './paths.ts';
+import { along, callLine, directCallLine, landing, linkBetween, type Box, type Point } from './paths.ts';
 
 /** Finds the parts of the picture in pixels from the grid's corner. It remembers them, so it serves one layout. */
 export interface Ruler {
   /** The pixels of an em. */
   readonly em: number;
+  /** The rows leave room for calls to go straight from one to another. Otherwise they go through the Service's card. */
+  readonly hasDirectCalls: boolean;
   anchor(id: string): Box | undefined;
   /** The mark that shows or counts a pod. */
   pod(uid: string): Box | undefined;
 }
 
-export function createRuler(grid: Element): Ruler {
+export function createRuler(grid: Element, hasDirectCalls: boolean): Ruler {
   const known = new Map<string, Box | undefined>();
   const find = (selector: string): Box | undefined => {
     if (known.has(selector)) return known.get(selector);
@@ -22,6 +24,7 @@ export function createRuler(grid: Element): Ruler {
   };
   return {
     em: parseFloat(getComputedStyle(grid).fontSize),
+    hasDirectCalls,
     anchor: (id) => find(`[data-anchor="${CSS.escape(id)}"]`),
     pod: (uid) => find(`[data-pods~="${CSS.escape(uid)}"]`),
   };
@@ -29,11 +32,13 @@ export function createRuler(grid: Element): Ruler {
 
 /** The way of a call from its row to its Service or row. `barred`: the part from there to the wall that stops it. */
 export function callWay(ruler: Ruler, call: Call, lane: number): { readonly open: Point[]; readonly barred: Point[] } {
-  const [from, to, row] = [call.from.id, call.to, call.row].map((id) => ruler.anchor(id));
+  const [from, to] = [call.from.id, call.to].map((id) => ruler.anchor(id));
+  const row = ruler.anchor(call.row);
   const wall = ruler.anchor(wallOf(call) ?? '');
   if (from === undefined || to === undefined || row === undefined) return { open: [], barred: [] };
   const gap = ruler.em * 0.8;
-  const open = callLine(from, to, ruler.em * 0.6, lane);
+  const isDirect = ruler.hasDirectCalls && row.left === from.left;
+  const open = isDirect ? directCallLine(from, row, ruler.em, lane) : callLine(from, to, ruler.em * 0.6, lane);
   if (wall === undefined) return { open, barred: [] };
   // The caller's own wall stops it before it leaves.
   if (call.dial.barrier === 'egress') {
@@ -47,6 +52,6 @@ export function callWay(ruler: Ruler, call: Call, lane: number): { readonly open
     };
   }
   // It runs below the Service's own arrow.
-  const link = call.to === call.row ? [] : linkBetween({ ...to, top: to.top + gap * 2 }, row, gap);
+  const link = isDirect || call.to === call.row ? [] : linkBetween({ ...to, top: to.top + gap * 2 }, row, gap);
   return { open, barred: [...link, ...landing(along([...open, ...link], 1), row, wall, gap)] };
 }

@@ -31,6 +31,7 @@ export interface Line {
   /** During a rollout: whether its pods come or go. */
   readonly age?: 'old' | 'new';
   readonly title: string;
+  readonly revision?: number;
   readonly detail: string;
   readonly colour: number;
   /** The share of a Job's completions that are done. */

@@ -61,9 +61,30 @@ export function callLine(row: Box, label: Box, gap: number, lane: number): Point
   ];
 }
 
-/** From the point at which a request enters a row, along the row's lower edge, up to its pod. */
+/** From one row to another: straight across the gap between neighbours, or else around the left of the rows in between. */
+export function directCallLine(from: Box, to: Box, em: number, lane: number): Point[] {
+  const isDown = to.top > from.top;
+  const [start, end] = isDown ? [from.bottom, to.top] : [from.top, to.bottom];
+  if (from.top !== to.top && Math.abs(end - start) < 2.5 * em) {
+    const x = from.left + (isDown ? 3.5 : 7) * em;
+    return [
+      [x, start],
+      [x, end],
+    ];
+  }
+  const x = from.left - (1.25 + 0.2 * lane) * em;
+  const inset = (isDown ? 0.9 : -0.9) * em;
+  return [
+    [from.left, start - inset],
+    [x, start - inset],
+    [x, end + inset],
+    [to.left, end + inset],
+  ];
+}
+
+/** From the point at which a request enters a row, just inside the row's lower edge, up to its pod. */
 export function landing([, y]: Point, row: Box, pod: Box, gap: number): Point[] {
-  const [edge, lane, rise] = [row.left + gap / 4, row.bottom, pod.left - gap * 0.8];
+  const [edge, lane, rise] = [row.left + gap / 4, row.bottom - gap / 4, pod.left - gap * 0.8];
   return [
     [edge, y],
     [edge, lane],

@@ -51,7 +51,8 @@ function wayOf({ way, pod, call }: Travel, { rows }: Apps, ruler: Ruler, isVeile
   const { open = [], barred = [] } = call === undefined ? {} : callWay(ruler, call, 0);
   if (barred.length > 0) return { points: isVeiled ? open : [...open, ...barred], inside: [] };
   const row = pod === undefined ? undefined : rows.find((one) => podsOfRow(one).some(({ uid }) => uid === pod));
-  const boxes = [...way, ...(row === undefined ? [] : [row.id])].flatMap((id) => ruler.anchor(id) ?? []);
+  const cards = call !== undefined && ruler.hasDirectCalls ? [] : way;
+  const boxes = [...cards, ...(row === undefined ? [] : [row.id])].flatMap((id) => ruler.anchor(id) ?? []);
   const gap = ruler.em * 0.8;
   const links = boxes.flatMap((box, i) => {
     const before = boxes[i - 1];

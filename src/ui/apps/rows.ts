@@ -82,9 +82,10 @@ function deploymentRow({ world, objects, take }: Sources, entry: Entry<'deployme
     const pods = take(set.uid);
     const replicas = set.object.spec?.replicas ?? 0;
     if (pods.length === 0 && replicas === 0 && !newest.includes(set)) return [];
-    const detail = `revision ${revisionOf(set)} · ${readyText(set.object.status?.readyReplicas, replicas)}`;
+    const detail = readyText(set.object.status?.readyReplicas, replicas);
     const title = imageOf(set.object.spec?.template?.spec);
-    return [{ id: set.uid, key: set.key, kind: 'ReplicaSet', title, detail, colour: colourOf(world, set.uid), pods }];
+    const [revision, colour] = [revisionOf(set), colourOf(world, set.uid)];
+    return [{ id: set.uid, key: set.key, kind: 'ReplicaSet', title, revision, detail, colour, pods }];
   });
   const isUpdating = (status?.updatedReplicas ?? 0) < (status?.replicas ?? 0);
   const isBroken = (lines.find(({ id }) => id === newest[0]?.uid)?.pods ?? []).some(isFailing);
@@ -120,12 +121,12 @@ function revisionLines({ objects, take }: Sources, owner: Entry, template: PodSp
   if (groups.size === 0) return [{ id: owner.uid, title: imageOf(template), detail: '', colour: NO_COLOUR, pods: [] }];
   const revisions = objects('controllerrevisions').filter((revision) => revision.owner?.uid === owner.uid);
   const lines = [...groups].map(([hash, pods]) => {
-    const number = Number(revisions.find(({ name }) => name.endsWith(hash))?.object.revision ?? 0);
+    const revision = Number(revisions.find(({ name }) => name.endsWith(hash))?.object.revision ?? 0);
     const spec = objects('pods').find(({ uid }) => uid === pods[0]?.uid)?.object.spec;
-    const detail = `revision ${number} · ${counted(pods.length, 'Pod')}`;
-    return { number, id: hash, title: imageOf(spec ?? template), detail, colour: pods[0]?.colour ?? NO_COLOUR, pods };
+    const detail = counted(pods.length, 'Pod');
+    return { revision, id: hash, title: imageOf(spec ?? template), detail, colour: pods[0]?.colour ?? NO_COLOUR, pods };
   });
-  return lines.sort((a, b) => a.number - b.number);
+  return lines.sort((a, b) => a.revision - b.revision);
 }
 
 function replicasRow({ world, take }: Sources, entry: Entry<'replicasets' | 'controllers'>): Row {
