@@ -8,23 +8,28 @@ const OPENING = `./${SMALL}&example=opening`;
 test('the opening answers its question and leads on', async ({ page }) => {
   await page.goto(OPENING);
   const story = page.getByRole('region', { name: 'story' });
-  const outcome = page.getByRole('region', { name: 'outcome' });
+  const spoken = page.locator('[data-outcome-spoken]');
   await expect(story).toContainText('With the keyboard, press F6');
   await expect(page.getByRole('group', { name: 'requests' })).toHaveText('100% served');
   await pauseRun(page);
   await pasteLine(page, 'fault power-off worker-2');
-  await passTimeUntil(outcome, 0.05);
-  await expect(outcome.getByRole('button')).toContainText(['Take the tour', 'Build a cluster']);
+  await passTimeUntil(story.getByText('worker-2 is off'), 0.05);
 
   // One skip passes the first failed request.
   await story.getByRole('button', { name: 'Skip the wait' }).click();
-  await expect(story).toContainText(/worker-2 is off and NotReady/);
-  await expect(outcome).toContainText(/The visitors .*noticed for \d+ seconds.*: \d+ requests failed/);
-  await expect(page.locator('[data-outcome-spoken]')).toContainText(
-    /The node controller noticed.*choose Skip the wait/,
+  await expect(story).toContainText(
+    /The visitors .*noticed for \d+ seconds.*: \d+ requests failed.* worker-2 is off and NotReady/,
   );
-  await outcome.getByRole('button', { name: 'Close the invitation' }).click();
-  await expect(outcome).toHaveCount(0);
+  await expect(story.locator('p')).toHaveCount(1);
+  await expect(spoken).toBeEmpty();
+
+  await passTimeUntil(story.getByText('worker-2 will stay empty'), 30);
+  await expect(story.locator('p')).toHaveCount(1);
+  await expect(story.getByRole('button')).toContainText(['Take the tour', 'Build a cluster']);
+  await expect(spoken).toContainText(/The visitors noticed.*The node controller noticed.*your next step/);
+  await expect(page.locator('[aria-live]', { hasText: 'The visitors noticed' })).toHaveCount(1);
+  await story.getByRole('button', { name: 'Close the invitation' }).click();
+  await expect(story).not.toContainText('The visitors noticed');
 
   await page.getByRole('button', { name: 'Course', exact: true }).click();
   await expect(page.locator('[data-lesson]').first()).toContainText('Tour: the architecture');

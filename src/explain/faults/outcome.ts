@@ -22,8 +22,8 @@ export interface Outcome {
   readonly explanation: string;
   /** An eviction is still to come, so there is more to watch. */
   readonly awaitsEviction: boolean;
-  /** Changes with the meaning of the texts, but not with their running figures. */
-  readonly id: string;
+  /** The visitors are still noticing, so the figures will change. */
+  readonly isOngoing: boolean;
 }
 
 /** Long enough for a request that the fault has delayed to time out. */
@@ -52,7 +52,7 @@ export function outcomeOfFaults(moment: Moment): Outcome | undefined {
       ? 'The Pods aren’t replaced yet, in case the node returns.'
       : whereThePodsAre(moment, notices, lostHosts),
   );
-  return { answer, explanation, awaitsEviction, id: `${kind} ${explanation}` };
+  return { answer, explanation, awaitsEviction, isOngoing: kind === 'ongoing' };
 }
 
 const isAboutAddon = ({ subject }: Notice): boolean =>

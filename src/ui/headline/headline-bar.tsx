@@ -3,12 +3,12 @@ import { SECOND } from '../../sim/env.ts';
 import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
 import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
 import { causeOf, restOf, sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
-import { BootProgress, Invitation, useShowsInvitation } from './invitation.tsx';
+import { leavesRoomForOutcome, useOutcome } from './use-outcome.ts';
+import { BootProgress, Invitation, PathButtons, useShowsInvitation } from './invitation.tsx';
 import { useSpoken } from './use-spoken.ts';
 import { useHasTriedOpening } from '../examples/opening.ts';
 import { nextNotice } from '../session/skip.ts';
 import type { Run } from '../session/run.ts';
-import { Boundary, late } from '../widgets/boundary.tsx';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
 import { ProveButton } from '../proof/prove-button.tsx';
@@ -19,9 +19,11 @@ import { stepOf, useSlowNow } from '../session/use-world.ts';
 import { stopFollowing } from '../follow/open.ts';
 import { useGuide, useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
+import type { Outcome } from '../../explain/faults/outcome.ts';
 import css from './headline-bar.module.css';
 
-const OutcomeRow = late(async () => (await import('./outcome-row.tsx')).OutcomeRow);
+/** For screen readers, which know the status line's pane as "story". */
+const NEXT_STEP = 'The button for your next step is in the story pane, which F6 reaches.';
 
 interface Props {
   /** It takes the bar while it renders something. */
@@ -35,7 +37,11 @@ interface Props {
 /** The large sentence under the map. */
 export function HeadlineBar({ children, canInvite = false, tools }: Props): ReactNode {
   const { headline, moment, read } = useHeadline();
-  const showsOutcome = useHasTriedOpening() && canInvite;
+  const outcome = useOutcome(moment, useHasTriedOpening() && canInvite);
+  const shown = leavesRoomForOutcome(headline, moment) ? outcome : undefined;
+  const isFinal = outcome !== undefined && !outcome.awaitsEviction && !outcome.isOngoing;
+  // Until there is nothing more to wait for, the answer only leads the status line. Then it replaces it.
+  const answer = isFinal && headline.next === undefined ? shown : undefined;
   const showsInvitation = useShowsInvitation(headline) && canInvite;
   const isTouring = useView((view) => view.isTouring === true);
   const isFollowing = useView((view) => view.follow !== undefined);
@@ -45,31 +51,36 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
     <>
       <section className={css.bar} data-story={headline.topic} aria-label="story">
         <div className={css.slot}>{children}</div>
-        <div className={`${css.headline} ${headline.bad && !showsInvitation ? css.bad : ''}`}>
+        <div
+          className={`${css.headline} ${headline.bad && !showsInvitation && !answer ? css.bad : ''}`}
+          data-outcome={shown && (answer ? 'answer' : 'interim')}
+        >
           {showsInvitation ? (
             <Invitation />
           ) : (
             <>
               <p data-says title={text} className={headline.origin && css.long}>
-                <strong>{headline.says}</strong> {rest} {headline.topic === 'boot' && <BootProgress />}
+                <strong>{shown?.answer ?? headline.says}</strong>{' '}
+                {answer?.explanation ?? (shown ? sentences(headline.says, restOf(headline, moment.now)) : rest)}{' '}
+                {headline.topic === 'boot' && <BootProgress />}
               </p>
-              <Buttons headline={headline} readHeadline={() => read().headline} />
+              <Buttons
+                headline={answer ? { ...headline, bad: false } : headline}
+                readHeadline={() => read().headline}
+              />
+              {answer && <PathButtons isDue />}
             </>
           )}
           {tools}
         </div>
-        {showsOutcome && (
-          <Boundary part="The answer">
-            <OutcomeRow moment={moment} />
-          </Boundary>
-        )}
         {isFollowing && <PresentProblem />}
       </section>
       <ProofLayer />
       <Announcer
         id={`${headline.topic} ${headline.subject?.kind === 'request' ? '' : headline.subject && targetId(headline.subject)}`}
-        text={showsInvitation || isTouring ? '' : text}
+        text={showsInvitation || isTouring || answer ? '' : text}
       />
+      <OutcomeAnnouncer outcome={isFinal ? outcome : undefined} faults={moment.history.faults.items.length} />
     </>
   );
 }
@@ -216,6 +227,18 @@ function Announcer({ id, text }: { readonly id: string; readonly text: string })
   return (
     <div className="visually-hidden" aria-live="polite" aria-atomic="true" data-story-spoken>
       {spoken}
+    </div>
+  );
+}
+
+/** Speaks the opening's answer once for each fault, when it is final. */
+function OutcomeAnnouncer({ outcome, faults }: { outcome: Outcome | undefined; faults: number }): ReactNode {
+  const [told, setTold] = useState({ faults: 0, text: '' });
+  if (outcome !== undefined && faults !== told.faults)
+    setTold({ faults, text: sentences(outcome.answer, outcome.explanation, NEXT_STEP) });
+  return (
+    <div className="visually-hidden" aria-live="polite" aria-atomic="true" data-outcome-spoken>
+      {told.text}
     </div>
   );
 }
