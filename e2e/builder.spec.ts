@@ -171,15 +171,19 @@ test('three rounds hide everything but the terminal until the student names the 
     await expect(lesson.terminal).not.toContainText('.round.yaml');
     await lesson.type('clear; kubectl get service shop; kubectl get pods -o wide');
     await expect(lesson.terminal).toContainText('10.96.0.80');
-    await answer(ROUND_PARTS.find((part) => part !== missing)?.label);
-    await expect(lesson.panel.getByRole('note')).toContainText('Not that one');
+    if (index < 2) {
+      await answer(ROUND_PARTS.find((part) => part !== missing)?.label);
+      await expect(lesson.panel.getByRole('note')).toContainText('Not that one');
+    }
     await answer(missing.label);
     await expect(target('machine:cp-1')).toBeVisible();
     await lesson.skipToResult();
-    await expect(lesson.panel.getByRole('group', { name: 'result' })).toHaveAttribute('data-right', 'false');
+    await expect(lesson.panel.getByRole('group', { name: 'result' })).toHaveAttribute('data-right', `${index === 2}`);
   }
   await lesson.press('Next');
   await lesson.waitFor('end');
+  await expect(lesson.panel).toContainText('Your first answer was right in 1 of 3 rounds.');
+  await expect(lesson.panel).toContainText(/Round 1: .*You said: .*Round 3: .*You were right/);
   expect(lesson.problems).toEqual([]);
 });
 

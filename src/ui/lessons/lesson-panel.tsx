@@ -13,6 +13,7 @@ import { LessonText } from './lesson-text.tsx';
 import { openLesson, openSurprise } from './open-lesson.ts';
 import { Button, Language, Sheet } from './parts.tsx';
 import { usePlayer, type Player } from './player.ts';
+import { RoundScore } from './round-score.tsx';
 import { StepView } from './step-view.tsx';
 
 interface Props {
@@ -144,6 +145,7 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
   const set = useView((view) => view.set);
   const { name, lesson, homework, isSurprise = false } = player.opening;
   const { shown } = useStore(player.state, ({ help }) => help);
+  const guesses = useStore(player.state, (state) => state.guesses);
   const next = homework === undefined && !isSurprise ? entryAfter(name) : undefined;
   const variant = variantOf(player);
   const buttons = (
@@ -165,6 +167,7 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
   );
   return (
     <Sheet isOurs title={`You have ${shown.length > 0 ? 'seen' : 'finished'} this ${lesson.kind}`} buttons={buttons}>
+      {player.home && <RoundScore judge={player.home.judge} guesses={guesses} />}
       <LessonText text={learned} />
       {shown.length > 0 && homework === undefined && (
         <p className={css.status}>
