@@ -76,15 +76,15 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await page.getByLabel('Students enter').selectOption('Name and student ID');
   await page.getByLabel('Add a lesson file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(OWN) });
   await expect(page.getByLabel('A note')).toBeChecked();
-  const assignment = await save(page, 'Save as a file');
-  await press(page, 'Copy a link');
+  const assignment = await save(page, 'Save the assignment file');
+  await press(page, 'Copy the link');
   const link = await page.getByLabel('link to this assignment').inputValue();
   await look(page, 'assignment');
   await page.getByRole('combobox', { name: 'Kind' }).selectOption('CKA practice exam');
   await page.getByLabel('Title').fill('Quiz');
   await page.getByLabel('Number of tasks').fill('1');
   await page.getByLabel('Time limit').fill('20');
-  const quiz = JSON.parse(readFileSync(await save(page, 'Save as a file'), 'utf8'));
+  const quiz = JSON.parse(readFileSync(await save(page, 'Save the assignment file'), 'utf8'));
   expect(quiz).toMatchObject({ exam: { name: 'cka', minutes: 20 }, items: [{}], scoring: { points: [10] } });
   await look(page, 'exam');
   await page.goto('about:blank');

@@ -62,7 +62,8 @@ test("a package reports its student's score, resumes on another computer, and ke
   await page.getByLabel('The shop does not answer').check();
   await page.getByLabel('Add a lesson file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(LESSON) });
   await expect(page.getByLabel('A note')).toBeChecked();
-  await upload(page, readFileSync(await save(page, 'Save as SCORM')));
+  await page.getByLabel('Give students').selectOption('A SCORM package');
+  await upload(page, readFileSync(await save(page, 'Save the SCORM package')));
 
   let frame = await launch(page, student('A'));
   const problems = watchProblems(page);

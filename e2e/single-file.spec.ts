@@ -65,7 +65,8 @@ test('an assignment is made, solved and graded with files alone @sweep', async (
   await press(page, 'Course');
   await press(page, 'Make an assignment');
   await page.getByLabel('Add a lesson file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(LESSON) });
-  const assignment = await save(page, 'Save as HTML');
+  await expect(page.getByLabel('Give students').getByRole('option')).toHaveText([/HTML/, /assignment file/, /SCORM/]);
+  const assignment = await save(page, 'Save the HTML file');
   await look(page, 'assignment');
 
   await page.goto(fileUrl(assignment));

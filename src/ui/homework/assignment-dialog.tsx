@@ -24,6 +24,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import { useRun } from '../session/use-run.ts';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
+import { singleFile } from '../base/single-file.ts';
 import { download } from '../base/save-file.ts';
 import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 import { ExportButton, loadSingleFile, saveSingleFile } from '../share/export-button.tsx';
@@ -170,8 +171,25 @@ interface UsesProps {
   readonly children?: ReactNode;
 }
 
+const FORMATS = {
+  link: [
+    'A link',
+    'Students open it in their browser. Save the assignment file for yourself, because you need it for grading.',
+  ],
+  json: ['An assignment file', 'Students drop it on their Kubarium page. Keep it, because you need it for grading.'],
+  html: ['An HTML file', 'It includes Kubarium, so students just open it. Keep it, because you need it for grading.'],
+  scorm: [
+    'A SCORM package',
+    "Upload it to your course platform. Each student's browser reports its own score, which no replay verifies.",
+  ],
+} as const;
+type Format = keyof typeof FORMATS;
+/** The first is the default. The single file has no address that students could open, so it offers no link. */
+const OFFERED: readonly Format[] = singleFile ? ['html', 'json', 'scorm'] : ['link', 'json', 'html', 'scorm'];
+
 function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
   const run = useRun();
+  const [format, setFormat] = useState(must(OFFERED[0]));
   const [link, setLink] = useState<{ readonly text: string; readonly url: string }>();
   const { title, items, exam, scoring } = assignment;
   const points = counted(roundPoints(sum(scoring.points.filter(Number.isFinite))), 'point');
@@ -197,30 +215,38 @@ function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
     saveSingleFile(slugOf(title), { kind: 'assignment', text: assignmentText(parseAssignment(text)) });
   const saveScorm = async (): Promise<void> =>
     download(`${slugOf(title)}.zip`, scormPackage(await loadSingleFile(), parseAssignment(text)), 'application/zip');
-  const url = link?.text === text ? link.url : '';
+  const saveJson = (): void => download(`${slugOf(title)}.assignment.json`, text, 'application/json');
+  const url = link?.text === text && format === 'link' ? link.url : '';
   return (
     <>
       <p className={css.sum} role="status">
         {items.length === 0
           ? `Pick up to ${MAX_ITEMS} ${exam ? 'tasks' : 'lessons and exercises'}. Students don't need an account.`
-          : `${counted(items.length, exam ? 'task' : 'lesson')}, ${points}, about ${minutes} minutes. Save the file too, because submissions are checked against it.`}
+          : `${counted(items.length, exam ? 'task' : 'lesson')}, ${points}, about ${minutes} minutes.`}
         {exam && " Kubarium doesn't proctor the exam, and its solutions are public."}
         {url.length > MAX_LINK_LENGTH && ' The link is long, so email or chat apps may truncate it. A file is safer.'}
       </p>
-      {link?.text === text && <CopiedText name="link to this assignment" text={url} click={link} />}
-      <div className={`${app.row} ${css.exports}`}>
-        <small>
-          These include Kubarium itself. With SCORM, each student's browser reports its own score, which no replay
-          verifies.
-        </small>
-        <ExportButton label="Save as HTML" disabled={items.length === 0} save={saveHtml} />
-        <ExportButton label="Save as SCORM" disabled={items.length === 0} save={saveScorm} />
+      {link && url !== '' && <CopiedText name="link to this assignment" text={url} click={link} />}
+      <div className={`${css.settings} ${css.exports}`}>
+        <SelectField<Format>
+          label="Give students"
+          options={OFFERED.map((name) => [name, FORMATS[name][0]] as const)}
+          onChange={(name) => setFormat(name ?? format)}
+        />
+        <small>{FORMATS[format][1]}</small>
       </div>
       <div className={`${app.row} ${css.tools}`}>
         {children}
         <i className={css.first} />
-        {button('Save as a file', () => download(`${slugOf(title)}.assignment.json`, text, 'application/json'))}
-        {button('Copy a link', () => setLink({ text, url: linkOf(assignment) }), app.main)}
+        {(format === 'link' || format === 'json') &&
+          button('Save the assignment file', saveJson, format === 'json' ? app.main : '')}
+        {format === 'link' && button('Copy the link', () => setLink({ text, url: linkOf(assignment) }), app.main)}
+        {format === 'html' && (
+          <ExportButton isMain label="Save the HTML file" disabled={items.length === 0} save={saveHtml} />
+        )}
+        {format === 'scorm' && (
+          <ExportButton isMain label="Save the SCORM package" disabled={items.length === 0} save={saveScorm} />
+        )}
         <button type="button" className={app.button} onClick={() => closeDialog(run)}>
           Close
         </button>

@@ -22,12 +22,13 @@ export async function saveSingleFile(name: string, contents?: Contents): Promise
 
 interface Props {
   readonly label: string;
+  readonly isMain?: boolean;
   readonly disabled?: boolean;
   readonly save: () => Promise<void>;
 }
 
 /** Shows that it is busy, because the site first has to download the file. */
-export function ExportButton({ label, disabled, save }: Props): ReactNode {
+export function ExportButton({ label, isMain, disabled, save }: Props): ReactNode {
   const run = useRun();
   const [isBusy, setBusy] = useState(false);
   const click = async (): Promise<void> => {
@@ -42,7 +43,13 @@ export function ExportButton({ label, disabled, save }: Props): ReactNode {
     setBusy(false);
   };
   return (
-    <button type="button" className={app.button} disabled={disabled} aria-live="polite" onClick={() => void click()}>
+    <button
+      type="button"
+      className={`${app.button} ${isMain ? app.main : ''}`}
+      disabled={disabled}
+      aria-live="polite"
+      onClick={() => void click()}
+    >
       {isBusy ? 'Preparing the file…' : label}
     </button>
   );
