@@ -242,7 +242,7 @@ test('the teacher sees what the class predicts', async ({ browser }) => {
     await press(teacher, 'End the lab');
     await press(teacher, 'End it and discard the roster');
     await teacher.evaluate(() => (location.hash = 'tour=architecture'));
-    const tour = teacher.getByRole('group', { name: 'The architecture in ten minutes' });
+    const tour = teacher.getByRole('group', { name: 'The architecture in 20 minutes' });
     while (!(await tour.innerText()).includes('Make a prediction')) {
       await press(tour, 'Next');
       await expect(tour).toHaveAttribute('aria-busy', 'false');

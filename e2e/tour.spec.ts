@@ -21,7 +21,7 @@ const measureDrawing = (page: Page) =>
 test('a teacher presents the tour with a remote, goes back, and keeps its cluster', async ({ page }) => {
   await page.goto('./#example=opening&placement=in-thread');
   await page.getByRole('button', { name: 'Take the tour' }).click();
-  const tour = page.getByRole('group', { name: 'The architecture in ten minutes' });
+  const tour = page.getByRole('group', { name: 'The architecture in 20 minutes' });
   const position = tour.locator('small');
   const press = async (key: string): Promise<void> => {
     const before = (await position.textContent()) ?? '';
@@ -68,7 +68,7 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
 test('a student makes a prediction by keyboard and screen reader, at 200 % zoom', async ({ page }) => {
   await page.setViewportSize({ width: 640, height: 360 });
   await page.goto('./#tour=architecture&placement=in-thread');
-  const tour = page.getByRole('group', { name: 'The architecture in ten minutes' });
+  const tour = page.getByRole('group', { name: 'The architecture in 20 minutes' });
   const pressUntil = async (key: string, position: string): Promise<void> => {
     await expect(tour).toHaveAttribute('aria-busy', 'false');
     while ((await tour.locator('small').textContent()) !== position) {

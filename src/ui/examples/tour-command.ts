@@ -1,8 +1,9 @@
 import { LATEST_VERSION } from '../../api/releases.ts';
 import type { Command } from '../commands/registry.ts';
+import { TOUR_TITLE } from '../saved-work/bookmark.ts';
 
 export const tourFrom = (stop: number): Command => ({
-  name: 'Tour: the architecture in ten minutes',
+  name: TOUR_TITLE,
   act({ page, run }) {
     history.replaceState(null, '', '#tour=architecture');
     void import('../tour/tour.ts').then(({ openTour }) =>

@@ -15,7 +15,7 @@ import { readDraft } from './draft.ts';
 import { FileButton } from './file-button.tsx';
 import type * as Opener from './open-lesson.ts';
 import { TOUR } from '../examples/tour-command.ts';
-import { TOUR_ID, TOUR_TITLE, useBookmark, useIsReturning } from '../saved-work/bookmark.ts';
+import { TOUR_ID, TOUR_MINUTES, TOUR_TITLE, useBookmark, useIsReturning } from '../saved-work/bookmark.ts';
 import { nextStep } from './next-step.ts';
 import { NextStepButton } from './next-step-button.tsx';
 import { matchesSearch, searchCourse } from './search.ts';
@@ -39,7 +39,7 @@ const TOUR_ENTRY: Listed = {
   part: COURSE[0]?.part ?? '',
   title: TOUR_TITLE,
   summary: 'Start here. Follow one Deployment through every component, then watch machines fail.',
-  minutes: 10,
+  minutes: TOUR_MINUTES,
 };
 
 /** `shown`: the learner has reached the end with "Show me". */

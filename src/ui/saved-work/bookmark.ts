@@ -8,7 +8,9 @@ const KEY = 'bookmark-1';
 
 /** The tour's name in bookmarks and progress files. Plain `tour` is the released name of lesson 1. */
 export const TOUR_ID = 'tour:architecture';
-export const TOUR_TITLE = 'Tour: the architecture in ten minutes';
+/** tour/stops.full.test.ts checks this against the number and length of the slides. */
+export const TOUR_MINUTES = 20;
+export const TOUR_TITLE = `Tour: the architecture in ${TOUR_MINUTES} minutes`;
 
 export interface Bookmark {
   /** `TOUR_ID`, or the bundled lesson that the student opened last. */

@@ -4,6 +4,7 @@ import { lostNode } from '../../explain/faults/lost-node.ts';
 import { Watched } from '../../explain/headline/watched.testing.ts';
 import { must } from '../../lib/assert.ts';
 import { SECOND } from '../../sim/env.ts';
+import { TOUR_MINUTES } from '../saved-work/bookmark.ts';
 import { inputs } from '../session/inputs.ts';
 import { MANIFEST } from './manifest.ts';
 import type { Slide } from './stop.ts';
@@ -25,7 +26,7 @@ it('reaches every slide, builds all seven cutaways, and kubectl agrees with the 
     'Add-ons': () => says('pods -n kube-system', /coredns[^]*kindnet[^]*metrics-server/),
     'Visitors need': ({ text }) => says('service shop', must(/\d+(\.\d+){3}/.exec(text))[0]),
     'That was': () => run.until(/^cp-\d is off, but the cluster still lists the node as Ready/, 10),
-    'Then it scores': ({ text }) => expect(text).toMatch(/It beat worker-\d by \d\d points/),
+    'Then the scheduler': ({ text }) => expect(text).toMatch(/It beat worker-\d by \d\d points/),
     'The only sign': () => says('nodes', /^(?![^]*NotReady)/),
     'After the grace': () => says('endpointslices -o yaml', 'ready: false'),
     'The node also': async ({ drawing }) => {
@@ -37,7 +38,7 @@ it('reaches every slide, builds all seven cutaways, and kubectl agrees with the 
       await cluster.runFor(4 * SECOND);
       await says('pods', 'Terminating');
     },
-    'Time is up': () => says('deployment shop', '3/3'),
+    'The toleration': () => says('deployment shop', '3/3'),
     'Of ': ({ text }) =>
       expect(text).toMatch(/^Of \d{3} requests, [1-9]\d* failed and \d+ were slow, none of them after/),
   };
@@ -45,6 +46,7 @@ it('reaches every slide, builds all seven cutaways, and kubectl agrees with the 
   const firstSteps = new Map();
   const answers: Record<string, unknown> = {};
   let checked = 0;
+  const texts: string[] = [];
   for (const { title, scenes } of STOPS)
     for (const { command: commandOf, slides } of scenes) {
       const command = commandOf?.(facts);
@@ -55,6 +57,7 @@ it('reaches every slide, builds all seven cutaways, and kubectl agrees with the 
       expect(slides(facts), title).not.toEqual([]);
       for (const slide of slides(facts)) {
         const { text, inside, drawing, lit, question, answer } = slide;
+        texts.push(`${question?.text ?? ''} ${text}`);
         if (question) answers[question.id] = 'open';
         if (answer && answers[answer.question.id] === 'open') answers[answer.question.id] = answer.fact;
         if (inside && !firstSteps.has(inside.view)) firstSteps.set(inside.view, inside.step);
@@ -80,4 +83,10 @@ it('reaches every slide, builds all seven cutaways, and kubectl agrees with the 
     'architecture/leader-loss': ['none'],
   });
   expect(checked).toBe(Object.keys(claims).length);
+
+  // Reading aloud takes a minute for 130 words, and each picture needs ten more seconds.
+  const minutes = texts.join(' ').split(/\s+/).length / 130 + texts.length / 6;
+  expect(TOUR_MINUTES).toBe(Math.round(minutes / 5) * 5);
+  // Each slide replaces the one before, so it has to name its own subject.
+  expect(texts.filter((text) => /^ (It|That(?! was the tour)|Here is that)\b|sees that,/.test(text))).toEqual([]);
 });

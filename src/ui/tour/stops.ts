@@ -1,4 +1,4 @@
-// The script of "The architecture in ten minutes".
+// The script of the architecture tour.
 import { outcomeOf } from '../../api/visitors.ts';
 import { lostNode, type LostNode } from '../../explain/faults/lost-node.ts';
 import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
@@ -52,7 +52,7 @@ function parts(facts: Records): Slide[] {
   const machines = spotlight(facts, 'kubelet').actors.map(({ host }) => ({ host }));
   return [
     {
-      text: 'The control plane decides what runs where, and the workers run it. Step through the tour with the arrow keys or a presenter’s remote.',
+      text: 'The control plane decides what runs where, and the workers run it.',
       lit: { actors: machines, arrows: [] },
     },
     {
@@ -61,7 +61,7 @@ function parts(facts: Records): Slide[] {
       places: ['kube-apiserver', 'etcd'],
     },
     {
-      text: 'The controller manager notices what is missing, and the scheduler picks a node for it. Of each, only the leader, with the crown, is active.',
+      text: 'The controller manager notices what is missing, and the scheduler picks a node for it. Each runs three times, but only its leader, with the crown, is active.',
       lit: spotlight(facts, 'kube-scheduler', 'kube-controller-manager'),
       places: ['kube-controller-manager', 'kube-scheduler'],
     },
@@ -97,7 +97,7 @@ const manifest = (): Slide[] => [
 const API_CAPTIONS: Partial<Record<ApiStep['stage'], string>> = {
   authenticate:
     'kubectl sends the Deployment to the API server, which first finds out from our certificate who is asking.',
-  authorize: 'The server has capacity for the request, and a rule allows this user to create Deployments.',
+  authorize: 'The API server has capacity for the request, and a rule allows this user to create Deployments.',
   admit: 'Plugins may add to the object or reject it, and its fields must be valid. Ours passes unchanged.',
   response:
     'The API server stores the Deployment in etcd, which gives each change a revision number. The API server then notifies the components that watch for changes, but starts nothing itself.',
@@ -117,12 +117,12 @@ const etcd = (facts: Records): Slide[] =>
     if (messages)
       return 'The leader sends the entry to its two followers, and each member starts writing it to disk. The entry carries the leader’s term, a number that grows with each election.';
     if (index === 0)
-      return `The members keep the same log. Their leader, ${actor}, appends our Deployment as entry ${entry?.index}. That is higher than its revision, because some entries change no data.`;
+      return `etcd’s members keep the same log. Their leader, ${actor}, appends our Deployment as entry ${entry?.index}. This number is higher than the Deployment’s revision, because some entries change no data.`;
     const { count, voters, needed } = tallyAt(worldAt(facts.journal, at), step);
     const rest =
       count > needed
         ? `This time all ${count} were quick, but a slow member wouldn’t have delayed the write.`
-        : 'It doesn’t wait for the last one.';
+        : 'It doesn’t wait for the last member.';
     return `The leader commits the entry once it knows that a majority, the quorum of ${needed} out of ${voters}, has it on disk. ${rest}`;
   });
 
@@ -143,7 +143,7 @@ function owners(facts: Records): Slide[] {
       drawing,
     },
     {
-      text: `The ReplicaSet controller sees that, and creates ${REPLICAS} Pods. These are only records too: nothing is running yet.`,
+      text: `The ReplicaSet controller sees the new ReplicaSet, and creates ${REPLICAS} Pods. These are only records too: nothing is running yet.`,
       at: Math.max(...createdAt),
       drawing,
       answer: POD_CREATOR.answer(facts),
@@ -153,10 +153,10 @@ function owners(facts: Records): Slide[] {
 
 const LOOP_CAPTIONS = {
   watch:
-    'Here is that last step again, from the inside. Nobody calls the ReplicaSet controller: it watches the API server for changes.',
-  queue: 'It puts the ReplicaSet’s name on its list of things to check.',
-  compare: 'It counts the Pods that exist, and compares that with the number that we asked for.',
-  act: 'It creates the missing Pods through the API server. The same loop will run whenever the numbers differ again.',
+    'Here is how the ReplicaSet controller created our Pods. Nobody calls it: it watches the API server for changes.',
+  queue: 'The controller puts the ReplicaSet’s name on its list of things to check.',
+  compare: 'The controller counts the Pods that exist, and compares their number with the replicas that we asked for.',
+  act: 'The controller creates the missing Pods through the API server. The same loop will run whenever the numbers differ again.',
 };
 
 const controller = (facts: Records): Slide[] =>
@@ -173,9 +173,9 @@ function scheduler(facts: Records): Slide[] {
     if (stage === 'queue')
       return 'The scheduler watches for Pods that have no node. It has just placed some of our other Pods, and now takes this one from its queue.';
     if (stage === 'filter')
-      return 'First it rules out nodes. All workers have room, but the control plane nodes have a taint, a mark that keeps ordinary Pods away.';
-    if (stage === 'score') return `Then it scores the rest, and ${pod?.node} wins. ${text}`;
-    return 'It binds the Pod to the winner by writing the node’s name to the API server. The scheduler starts nothing either.';
+      return 'First the scheduler rules out nodes. All workers have room, but the control plane nodes have a taint, a mark that keeps ordinary Pods away.';
+    if (stage === 'score') return `Then the scheduler scores the remaining nodes, and ${pod?.node} wins. ${text}`;
+    return 'The scheduler binds the Pod to the winner by writing the node’s name to the API server. It starts nothing itself.';
   });
 }
 
@@ -201,7 +201,7 @@ function runtime(facts: Records): Slide[] {
   return cutawaySlides(facts, pod && { view: 'runtime', subject: pod.uid }, runtimeStory, ({ stage, about }) => {
     if (stage !== 'runc') return undefined;
     return about?.role === 'pause'
-      ? 'Here is that sandbox on the machine. containerd started a shim, whose child, pause, only sleeps. It holds the Pod’s Linux namespaces, such as its network.'
+      ? 'Here is the Pod’s sandbox on the machine. containerd started a shim, whose child, pause, only sleeps. It holds the Pod’s Linux namespaces, such as its network.'
       : 'The container is an ordinary process. It joins pause’s network, but sees only its own files and processes, and a cgroup limits its memory.';
   });
 }
@@ -235,7 +235,7 @@ const traffic: Scene = {
       ...cutawaySlides(facts, { view: 'network', subject: id }, networkStory, ({ stage, hop }) => {
         if (stage === 'rules')
           return 'The node’s iptables rules pick one of the endpoints and rewrite the destination. kube-proxy keeps these rules up to date.';
-        if (stage === 'arrive') return 'The request reaches that Pod, and nginx responds.';
+        if (stage === 'arrive') return 'The request reaches the chosen Pod, and nginx responds.';
         return hop?.trip.from.startsWith('internet/')
           ? undefined
           : 'Visitors now send two requests a second. The load balancer passes each one to a node, at a port reserved for this Service (NodePort).';
@@ -348,7 +348,7 @@ export const STOPS: readonly Stop[] = [
     once(
       ({ pods }, facts) => pods.filter(({ isEndpoint }) => isEndpoint).length === REPLICAS && hasCalmed(facts),
       'replacement',
-      'Time is up, so the Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm that it has stopped.',
+      'The toleration has run out, so the dead Pod is evicted, and the ReplicaSet controller replaces it. The old one stays Terminating, as no kubelet can confirm that it has stopped.',
     ),
   ),
   stop('The control plane survives the loss of a machine, too.', ['etcd'], LEADER_LOSS.ask, election),

@@ -5,6 +5,7 @@ import { AFTER_TOUR } from '../examples/first-lesson-command.ts';
 import bar from '../follow/follow.module.css';
 import { Stepper } from '../follow/stepper.tsx';
 import { usePresentQuestion } from '../lessons/present-question.ts';
+import { TOUR_MINUTES } from '../saved-work/bookmark.ts';
 import { useRun } from '../session/use-run.ts';
 import { presentTemporarily } from '../widgets/panes/frame-store.ts';
 import { MiniMap } from './mini-map.tsx';
@@ -14,7 +15,7 @@ import { STOPS } from './stops.ts';
 import css from './tour.module.css';
 import { tours, type Tour, type TourState } from './tour.ts';
 
-const TITLE = 'The architecture in ten minutes';
+const TITLE = `The architecture in ${TOUR_MINUTES} minutes`;
 
 /** A branch of the tour's run has no tour. */
 export function TourBar(): ReactNode {
@@ -55,7 +56,9 @@ function Narration({ tour }: { readonly tour: Tour }): ReactNode {
         {/* Replacing it as a whole makes screen readers speak a slide once. */}
         <div key={index}>
           <strong>{headingOf(state)}</strong> {command && <code translate="no">{command}</code>}
-          <div>{problem ?? text}</div>
+          <div>
+            {problem ?? text} {index === 0 && directions()}
+          </div>
         </div>
       </div>
       <div className={css.controls}>
@@ -79,6 +82,11 @@ function Narration({ tour }: { readonly tour: Tour }): ReactNode {
     </div>
   );
 }
+
+const directions = (): string =>
+  matchMedia('(pointer: coarse)').matches
+    ? 'Tap Next to go on.'
+    : 'Step through the tour with Next, the arrow keys or a presenter’s remote.';
 
 function headingOf({ slides, index, guesses }: TourState): string | undefined {
   const slide = slides[index];
