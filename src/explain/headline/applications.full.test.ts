@@ -48,7 +48,9 @@ describe('the headline of applications', () => {
 
   it('tells of a rollout, a broken image and a rollback', async () => {
     await run.type('kubectl set image deployment/shop main=nginx:1.28');
-    await run.until(/^shop is rolling out nginx:1\.28, a few Pods at a time\. 1 of 3 new Pods are Ready\./);
+    await run.until(
+      /^shop is rolling out nginx:1\.28, a few Pods at a time\. 1 of 3 new Pods are Ready\. Service shop is sending requests to both versions\./,
+    );
     await run.until(/^shop has rolled out nginx:1\.28\. All 3 Pods are Ready\./);
     await run.type('kubectl set image deployment/shop main=nginx:1.27-typo');
     await run.until(/^The rollout of shop is stuck: .*nginx:1\.27-typo.* 3 old Pods are still serving\./);

@@ -3,6 +3,7 @@ import type { ReplicaSet } from '../../api/types.gen.ts';
 import { isRolledOut, REVISION } from '../../observe/notices/deployments.ts';
 import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { isRestarting } from '../../observe/diagnosis/pod.ts';
+import { readyIn } from '../../observe/diagnosis/service.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
 import { activeHost } from '../../observe/model/leaders.ts';
 import { podsOf } from '../../observe/model/pods.ts';
@@ -52,6 +53,20 @@ function isSchedulerTakingOver(world: World): boolean {
   if (activeHost(world, 'kube-scheduler') !== undefined) return false;
   const reach = reachOf(world);
   return [...world.machines.keys()].some((host) => reach.serves(host, 'kube-scheduler'));
+}
+
+/** The name of a Service whose ready endpoints include both new and old Pods of the Deployment. */
+function serviceWithBothVersions(world: World, deployment: StoredObject, { set }: Revision): string | undefined {
+  const { uid, namespace } = readAs('deployments', deployment).metadata ?? {};
+  const sets = storedUnder(world, PREFIX.replicasets).map((stored) => readAs('replicasets', stored).metadata);
+  const own = sets.filter((metadata) => metadata?.ownerReferences?.some((owner) => owner.uid === uid));
+  const controllers = new Map(podsOf(world).map((pod) => [pod.uid, pod.controller]));
+  const slices = storedUnder(world, PREFIX.endpointslices).map((stored) => readAs('endpointslices', stored));
+  const endpoints = readyIn(slices.filter(({ metadata }) => metadata?.namespace === namespace));
+  const servicesOf = (setUid: string | undefined): string[] =>
+    endpoints.flatMap(({ service, targetRef }) => (controllers.get(targetRef?.uid ?? '') === setUid ? service : []));
+  const withOldPods = own.flatMap((metadata) => (metadata?.uid === set.metadata?.uid ? [] : servicesOf(metadata?.uid)));
+  return servicesOf(set.metadata?.uid).find((service) => withOldPods.includes(service));
 }
 
 function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefined {
@@ -104,11 +119,13 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
       more,
     };
   }
-  const more = `${ready} of ${spec?.replicas ?? 0} new Pods are Ready. ${serve}`;
+  const service = serviceWithBothVersions(world, stored, revision);
+  const traffic = service === undefined ? serve : `Service ${service} is sending requests to both versions.`;
+  const more = `${ready} of ${spec?.replicas ?? 0} new Pods are Ready. ${traffic}`;
   if (spec?.paused === true)
     return { ...base, topic: 'paused', rank: Rank.routine, bad: false, says: `The rollout of ${name} is paused.` };
   const recreates = spec?.strategy?.type === 'Recreate';
-  const says = `${name} is rolling ${revision.isRollback ? 'back to' : 'out'} ${revision.name}, ${recreates ? 'all Pods at once' : 'a few Pods at a time'}.`;
+  const says = `${name} is rolling ${revision.isRollback ? 'back to' : 'out'} ${revision.name.replace(/^.*\//, '')}, ${recreates ? 'all Pods at once' : 'a few Pods at a time'}.`;
   return {
     ...base,
     topic: 'rollout',
