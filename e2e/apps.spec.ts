@@ -162,7 +162,10 @@ function lineOffsetAfterGrowth(main: Element): Promise<number> {
   const bottomOf = (selector: string): number => main.querySelector(selector)?.getBoundingClientRect().bottom ?? NaN;
   if (card === null) throw new Error('the view shows no visitors');
   card.style.minHeight = `${bottomOf('section') - card.getBoundingClientRect().top + card.offsetHeight + 40}px`;
+  const inset = 0.2 * parseFloat(getComputedStyle(card).fontSize);
   return new Promise((resolve) => {
-    new ResizeObserver(() => resolve(Math.abs(bottomOf('section') - bottomOf('path[class*="chosen"]')))).observe(card);
+    new ResizeObserver(() =>
+      resolve(Math.abs(bottomOf('section') - inset - bottomOf('path[class*="chosen"]'))),
+    ).observe(card);
   });
 }

@@ -35,8 +35,9 @@ interface Props {
 
 /** The calls of a row are a new list each time. */
 const isSame = (a: Props, b: Props): boolean =>
-  (['row', 'place', 'columns', 'width', 'height', 'compact', 'isLarge', 'hasArrowAbove'] as const).every((name) => a[name] === b[name]) &&
-  JSON.stringify(a.calls) === JSON.stringify(b.calls);
+  (['row', 'place', 'columns', 'width', 'height', 'compact', 'isLarge', 'hasArrowAbove'] as const).every(
+    (name) => a[name] === b[name],
+  ) && JSON.stringify(a.calls) === JSON.stringify(b.calls);
 
 /** An owner with its revisions at the left, and their pods in the columns of their machines. */
 export const AppRow = memo(function AppRow(props: Props): ReactNode {
@@ -146,7 +147,9 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
             {namespace === 'default' || namespace === '' ? '' : ` in ${namespace}`}
           </span>
           <span className={css.dot}> · </span>
-          <span className={css.state} data-bad={bad || undefined}>{schedule === undefined ? state : <NextRun cronJob={schedule} />}</span>
+          <span className={css.state} data-bad={bad || undefined}>
+            {schedule === undefined ? state : <NextRun cronJob={schedule} />}
+          </span>
         </small>{' '}
         <b translate="no">{name}</b>
       </button>

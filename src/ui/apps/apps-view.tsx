@@ -90,12 +90,24 @@ function Grid({
   // A component knows objects. It does not see the traffic.
   const calls = belief ? [] : callsOf(world, apps, lookup);
   const large = isPresent ? arrangeLarge({ apps, calls, columns, hasWaitingPods }, size, maxScale) : undefined;
-  const { lanes, template, scale, compact, isTight, isLow, machineWidth, rowHeight, isLarge = false } = isStacked
-    ? stacked(apps, size)
-    : (large ?? arrange(apps, calls, columns, size, maxScale));
+  const {
+    lanes,
+    template,
+    scale,
+    compact,
+    isTight,
+    isLow,
+    machineWidth,
+    rowHeight,
+    isLarge = false,
+  } = isStacked ? stacked(apps, size) : (large ?? arrange(apps, calls, columns, size, maxScale));
   const hidesWaiting = isLarge && !hasWaitingPods;
   const hasArrowAbove = (i: number): boolean =>
-    calls.some((call) => rowsApart(apps, call) === 1 && [call.from.id, call.row].every((id) => order.indexOf(id) === i || order.indexOf(id) === i - 1));
+    calls.some(
+      (call) =>
+        rowsApart(apps, call) === 1 &&
+        [call.from.id, call.row].every((id) => order.indexOf(id) === i || order.indexOf(id) === i - 1),
+    );
   // Notes and labels make rows higher than planned. The picture shrinks for them, and stays so until the room changes.
   useLayoutEffect(() => {
     const { clientHeight = 0, scrollHeight = 0 } = scroller.current ?? {};
@@ -115,6 +127,7 @@ function Grid({
           gridTemplateColumns: template,
           gridTemplateRows: rows,
           fontSize: `${scale}em`,
+          ...{ '--lane': `${large?.laneWidth ?? 0}em` },
           paddingLeft: calls.length > 0 && !isLarge ? `${CALLS_MARGIN}em` : 0,
         }}
         data-stacked={isStacked || undefined}

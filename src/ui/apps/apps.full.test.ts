@@ -77,10 +77,14 @@ it('shows a broken image as a stuck line of another colour, and its undo', async
   const { state, bad, lines } = row('shop');
   expect([state, bad]).toEqual(['rollout stuck', true]);
   expect(lines.map(({ title, detail, pods }) => [title, detail, pods.map(({ word }) => word)])).toEqual([
-    ['nginx:1.27', 'revision 1 · 3 of 3 Ready', ['', '', '']],
-    ['nginx:typo', 'revision 2 · 0 of 2 Ready', [cannotPull, cannotPull]],
+    ['nginx:1.27', '3 of 3 Ready', ['', '', '']],
+    ['nginx:typo', '0 of 2 Ready', [cannotPull, cannotPull]],
   ]);
-  expect(lines[0]?.colour).not.toBe(lines[1]?.colour);
+  // Blue, and then purple.
+  expect(lines).toMatchObject([
+    { revision: 1, colour: 1 },
+    { revision: 2, colour: 3 },
+  ]);
   expect(card('shop')).toEqual(['3 endpoints', '2 excluded: not Ready']);
   const past = pictureAt(model, before, 1);
   const then = appsOf(past.world, past.history, machines, { namespaces: {}, believer: undefined });

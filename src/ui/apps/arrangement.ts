@@ -20,6 +20,8 @@ export interface Arrangement {
   readonly isLow: boolean;
   /** For a projector: large text, and only what the story needs. */
   readonly isLarge?: boolean;
+  /** Of a large arrangement's lanes, without the room for the arrows of calls. */
+  readonly laneWidth?: number;
   readonly machineWidth: number;
   /** The height that a row can count on. */
   readonly rowHeight: number;

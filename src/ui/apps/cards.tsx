@@ -35,7 +35,9 @@ export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
       // Large cards would stretch the row beside them, so a lane with several kinds of cards takes the whole height.
       const isWhole = isLarge && lane.length > 1;
       if (isWhole && i > 0) return null;
-      const own = isWhole ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind))) : cardsAt(row, j);
+      const own = isWhole
+        ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind)))
+        : cardsAt(row, j);
       if (own.length === 0) return null;
       // A route and the cards before it stand beside all its backends, so that they make no row tall.
       const backends = lane.includes('service') ? [] : backendRows(cards, row);
@@ -46,7 +48,11 @@ export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
           data-shared={lane.length > 1 || undefined}
           data-whole={isWhole || undefined}
           className={css.stack}
-          style={{ gridColumn: j + 1, gridRow: isWhole ? '1 / -1' : `${i + 2} / ${(end < 0 ? order.length : end) + 2}`, order: i * 2 + 1 }}
+          style={{
+            gridColumn: j + 1,
+            gridRow: isWhole ? '1 / -1' : `${i + 2} / ${(end < 0 ? order.length : end) + 2}`,
+            order: i * 2 + 1,
+          }}
         >
           {own.map((card) =>
             card.kind === 'visitors' ? (

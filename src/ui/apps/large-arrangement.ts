@@ -9,7 +9,7 @@ import type { Column } from './model.ts';
 const SCALES = { least: 1, readable: 1.45, most: 1.9 };
 /** In em. A higher pane gets larger text. */
 const HEIGHT = 24;
-const WIDTHS = { lane: 10.2, label: 10.2, wideLabel: 16, machine: 6.1, roomyMachine: 7.5, detour: 1.1 };
+const WIDTHS = { lane: 10.2, wideLane: 11.8, label: 10.2, wideLabel: 16, machine: 6.1, roomyMachine: 7.5, detour: 1.1 };
 /** Large cells have less padding, so they fit as much text as ordinary cells that are this much wider. */
 const SAVED_PADDING = 1;
 /** The bars appear once a node has this share of its CPU or memory requested or used. */
@@ -39,10 +39,13 @@ export function arrangeLarge(scene: Scene, pane: Size, maxScale: number): Arrang
   const scale = Math.floor(Math.min(scaleWith(lanes), highest, maxScale) / SHRINK + 0.001) * SHRINK;
   if (scale < SCALES.least) return undefined;
 
-  const free = pane.width / scale - fixedWith(lanes);
+  // Spare width goes to the cards first, because every line that wraps there costs height.
+  const unused = pane.width / scale - fixedWith(lanes) - machines * WIDTHS.machine;
+  const laneWidth = Math.min(WIDTHS.wideLane, WIDTHS.lane + unused / Math.max(1, lanes.length));
+  const free = pane.width / scale - fixedWith(lanes) - lanes.length * (laneWidth - WIDTHS.lane);
   const spare = Math.max(0, Math.min(WIDTHS.wideLabel - WIDTHS.label, free - machines * WIDTHS.roomyMachine));
   const machineWidth = (free - spare) / machines;
-  const laneWidths = lanes.map((_, i) => WIDTHS.lane + (i === lanes.length - 1 ? detour : 0));
+  const laneWidths = lanes.map((_, i) => laneWidth + (i === lanes.length - 1 ? detour : 0));
   const widths = [...laneWidths, WIDTHS.label + spare, noNode].map((em) => `${em}em`);
   return {
     lanes,
@@ -51,6 +54,7 @@ export function arrangeLarge(scene: Scene, pane: Size, maxScale: number): Arrang
     compact: false,
     isTight: false,
     isLow: !hasWaitingPods && !columns.some(isBusy),
+    laneWidth,
     isLarge: true,
     machineWidth: machineWidth + SAVED_PADDING,
     rowHeight: 0,

@@ -51,7 +51,17 @@ export function callWay(ruler: Ruler, call: Call, lane: number): { readonly open
       ],
     };
   }
+  if (isDirect) {
+    const [x, y] = along(open, 1);
+    return {
+      open,
+      barred: [
+        [x, y],
+        [x + ruler.em * 0.7, y],
+      ],
+    };
+  }
   // It runs below the Service's own arrow.
-  const link = isDirect || call.to === call.row ? [] : linkBetween({ ...to, top: to.top + gap * 2 }, row, gap);
+  const link = call.to === call.row ? [] : linkBetween({ ...to, top: to.top + gap * 2 }, row, gap);
   return { open, barred: [...link, ...landing(along([...open, ...link], 1), row, wall, gap)] };
 }

@@ -32,7 +32,7 @@ export function linkBetween(from: Box, to: Box, gap: number): Point[] {
 /** Straight down to the next card of a lane, or around the cards at the left. */
 function linkInLane(from: Box, to: Box, gap: number): Point[] {
   const isNext = to.top >= from.bottom && to.top - from.bottom < 2 * gap;
-  const [centre, beside] = [(from.left + from.right) / 2, from.left - gap];
+  const [centre, beside] = [(from.left + from.right) / 2, from.left - gap * 0.7];
   if (isNext)
     return [
       [centre, from.bottom],
