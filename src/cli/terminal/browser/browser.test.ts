@@ -140,9 +140,12 @@ describe('the browser', () => {
     const laptop = new Laptop({ '/': () => ({ delay: (delays.shift() ?? 0) * SECOND }) });
     await laptop.open('shop.test');
     await laptop.send({ do: 'repeat', on: true });
-    await laptop.sim.runFor(6.5 * SECOND);
+    await laptop.sim.runFor(60 * SECOND);
     const starts = laptop.sim.trace.filter((e) => e.kind === 'note' && e.note.type === 'browser.loading');
-    expect(starts.map(({ at }) => Math.round(at / (100 * MILLISECOND)) / 10)).toEqual([1, 1, 2, 3, 6, 7]);
+    const gaps = starts.slice(2).map(({ at }, i) => (at - (starts[i + 1]?.at ?? 0)) / SECOND);
+    expect(gaps.map(Math.round)).toEqual(gaps.map((_, i) => (i === 2 ? 3 : 1)));
+    const slots = starts.map(({ at }) => Math.floor((at % SECOND) / (250 * MILLISECOND)));
+    expect(new Set(slots).size, "it doesn't keep step with four visitors a second").toBe(4);
     await laptop.load({ do: 'submit', action: '', method: 'POST', fields: [] });
     await laptop.send({ do: 'repeat', on: true });
     await laptop.sim.runFor(3 * SECOND);

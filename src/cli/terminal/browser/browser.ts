@@ -1,7 +1,7 @@
 import type { BrowserInput } from '../../../api/browser.ts';
 import { formatUrl } from '../../../lib/url.ts';
 import type { LoadEndNote, LoadStartNote } from '../../../sim/browser-notes.ts';
-import { SECOND, type Cancel, type Deferred, type Env, type Micros } from '../../../sim/env.ts';
+import { MILLISECOND, SECOND, type Cancel, type Deferred, type Env, type Micros } from '../../../sim/env.ts';
 import type { FileSystem } from '../../../unix/file-system.ts';
 import { EMPTY_SOURCE, NULL_SINK } from '../../../unix/pipe.ts';
 import { runTask, Task, type ContainerContext } from '../../../unix/task.ts';
@@ -20,6 +20,8 @@ import { MAX_HISTORY, MAX_URL_LENGTH } from './limits.ts';
 import { loadPage, type Loaded } from './load-page.ts';
 
 const REPEAT_INTERVAL = SECOND;
+/** At an exact interval, steady visitors would keep the browser in the same slots of a proxy's round robin, so it might never see a canary. */
+const REPEAT_JITTER = 250 * MILLISECOND;
 
 /** A place in the history. A string is an address that the browser can't parse. */
 type Entry = PageRequest | string;
@@ -165,13 +167,18 @@ export class Browser {
     this.#isRepeating &&= methodOf(loaded.entry) === 'GET';
     this.#reportState();
     const { result, refresh } = loaded;
-    const isLate = result.kind === 'failure' || duration >= REPEAT_INTERVAL;
-    if (this.#isRepeating) this.#schedule(REPEAT_INTERVAL - (isLate ? 0 : duration), () => this.#reload('repeat'));
+    if (this.#isRepeating) this.#schedule(this.#repeatDelay(result, duration), () => this.#reload('repeat'));
     else if (refresh !== undefined)
       this.#schedule(
         Math.max(refresh.delay, REPEAT_INTERVAL),
         () => void this.#load({ address: refresh.address }, 'repeat'),
       );
+  }
+
+  /** The interval counts from the start of the last load, or from its end if it failed or took too long. */
+  #repeatDelay(result: Loaded['result'], duration: Micros): Micros {
+    const interval = REPEAT_INTERVAL - REPEAT_JITTER + this.#env.choices.stream('reload').below(2 * REPEAT_JITTER);
+    return result.kind === 'failure' || duration >= interval ? interval : interval - duration;
   }
 
   /** Nobody asks for each of these loads, so they have no cause. */
