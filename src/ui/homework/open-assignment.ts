@@ -71,7 +71,7 @@ export async function openItem(page: Page, handIn: HandIn, index: number): Promi
   if (item === undefined) throw new Error('The homework has no lesson with this number.');
   const { placement: asked, fixed } = page.state.getState().run?.options ?? smallCluster(page);
   const placement = fixed === true ? asked : undefined;
-  const loaded = await load(item, { placement, version: assignedVersion(item) });
+  const loaded = await load(item, { placement, version: assignedVersion(item), hash: work?.lessonHash });
   const seed = seedOf(assignment, index, name, loaded.lesson);
   // Work that began on an earlier wording keeps that hash, so that it still merges with its stored copies.
   const hash = work && isVersionOf(loaded.text, work.lessonHash) ? work.lessonHash : lessonHash(loaded.text);

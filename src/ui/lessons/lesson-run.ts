@@ -33,6 +33,8 @@ export interface Homework {
 export interface Opening {
   readonly lesson: Lesson;
   readonly text: string;
+  /** The text of its earlier edition, on which a stored place may have begun. */
+  readonly superseded?: string | undefined;
   /** Its name in the course. Undefined: it comes from a file, a link or the editor, so the page does not trust it. */
   readonly name: string | undefined;
   /** It is the text in the teacher's editor. */

@@ -1,5 +1,6 @@
 import { MINOR_VERSIONS, parseMinorVersion, type MinorVersion } from '../../api/releases.ts';
 import { parseTopology } from '../../cluster/topology.ts';
+import { supersededText, supersededTextFor } from '../../course/editions.ts';
 import { lessonTextFor } from '../../course/kubernetes-version.ts';
 import { parseLesson } from '../../course/parse.ts';
 import { must } from '../../lib/assert.ts';
@@ -24,6 +25,8 @@ export const CONTINUED = 'The lesson has resumed where you left off.';
 interface Choices extends Partial<Pick<Opening, 'seed' | 'placement'>> {
   /** Replaces the Kubernetes version of a bundled lesson. */
   readonly version?: MinorVersion | undefined;
+  /** The `lessonHash` of homework that has begun, which chooses the edition of a bundled lesson. */
+  readonly hash?: string | undefined;
 }
 
 /** Starts a lesson in place of the page's run. A lesson that cannot start leaves the run alone, and the list of lessons says why. */
@@ -96,17 +99,18 @@ export async function resumeLesson(page: Page, hash: string, recording: Recordin
   return page.state.getState().run;
 }
 
-/** This tab's place in a lesson, with the lesson on the Kubernetes version that the student began it on. */
+/** This tab's place in a lesson, with the edition and the Kubernetes version that the student began it on. */
 export function keptLesson(
   opening: Opening,
   findPlace = keptPlace,
 ): { readonly opening: Opening; readonly place: Place } | undefined {
-  for (const version of MINOR_VERSIONS) {
-    const text = opening.name === undefined ? opening.text : lessonTextFor(opening.text, version);
-    const place = findPlace({ ...opening, text });
-    if (place !== undefined && parseTopology(place.recording.topology).version === version)
-      return { opening: { ...opening, text, lesson: must(parseLesson(text).lesson) }, place };
-  }
+  for (const edition of [opening.text, opening.superseded].filter((text) => text !== undefined))
+    for (const version of MINOR_VERSIONS) {
+      const text = opening.name === undefined ? edition : lessonTextFor(edition, version);
+      const place = findPlace({ ...opening, text });
+      if (place !== undefined && parseTopology(place.recording.topology).version === version)
+        return { opening: { ...opening, text, lesson: must(parseLesson(text).lesson) }, place };
+    }
   return undefined;
 }
 
@@ -125,13 +129,14 @@ export async function loadAddress(hash: string): Promise<Opening> {
 }
 
 /** Throws an error with a message for the learner. */
-export async function load(source: Source, { seed, placement, version }: Choices): Promise<Opening> {
+export async function load(source: Source, { seed, placement, version, hash }: Choices): Promise<Opening> {
   const name = 'name' in source ? presentName(source.name) : undefined;
   if (name === SURPRISE) {
     const exercise = surpriseOf(seed ?? 0);
     return { ...(await load(exercise, { seed: exercise.seed, placement, version })), isSurprise: true };
   }
-  const text = 'text' in source ? source.text : await textOf(source.name, version);
+  const { text, superseded } =
+    'text' in source ? { text: source.text, superseded: undefined } : await textsOf(source.name, version, hash);
   const { lesson, mistakes } = parseLesson(text);
   if (lesson === undefined) {
     const lines = new Set(mistakes.map(({ line, message }) => `Line ${line}: ${message}`));
@@ -140,16 +145,18 @@ export async function load(source: Source, { seed, placement, version }: Choices
     throw new Error([`This lesson has ${count}.`, ...shown].join('\n'));
   }
   const isDraft = name === undefined && text === readDraft();
-  return { lesson, text, name, isDraft, seed: seed ?? lesson.seed, placement };
+  return { lesson, text, superseded, name, isDraft, seed: seed ?? lesson.seed, placement };
 }
 
-async function textOf(name: string, version: MinorVersion | undefined): Promise<string> {
+async function textsOf(name: string, version?: MinorVersion, hash = ''): Promise<Pick<Opening, 'text' | 'superseded'>> {
   const entry = entryNamed(name);
   if (entry === undefined) throw new Error(`There is no lesson "${name.slice(0, 80)}". Choose one from the list.`);
-  const text = await entry.load().catch(() => {
+  const loading = Promise.all([entry.load(), supersededText(entry.name), supersededTextFor(entry.name, hash)]);
+  const [current, superseded, begun] = await loading.catch(() => {
     throw new Error('The lesson could not be loaded. Reload the page when you are online.');
   });
-  return version === undefined ? text : lessonTextFor(text, version);
+  const text = begun ?? current;
+  return { text: version === undefined ? text : lessonTextFor(text, version), superseded };
 }
 
 function showList(page: Page, problem?: string): void {

@@ -11,6 +11,7 @@ import { parseAssignment } from '../../course/homework/assignment.ts';
 import { isVersionOf } from '../../course/homework/hand-in.ts';
 import { gradeWork } from '../../course/homework/replay.ts';
 import { lessonTextFor } from '../../course/kubernetes-version.ts';
+import { releasedText } from '../../course/released-text.testing.ts';
 import { readApplication } from '../../drill/application/read.ts';
 import { must } from '../../lib/assert.ts';
 import { unseal } from '../../lib/sealed-text.ts';
@@ -265,7 +266,7 @@ describe.each(RELEASES_WITH_EXAMS)('work on the wording of %s still counts', (re
 
   it.each(['1.35', '1.36'] as const)('in lessons on Kubernetes %s', (version) => {
     const hashes = JSON.parse(textOf('lesson-hashes.json'))[version];
-    expectAccepted(hashes, (name) => lessonTextFor(readFileSync(`src/lessons/${name}`, 'utf8'), version));
+    expectAccepted(hashes, (name) => lessonTextFor(releasedText(name), version));
   });
 
   it('in exam tasks', () => {
