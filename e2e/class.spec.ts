@@ -231,6 +231,16 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
     await expect(laptop.locator('[data-panel="inspector"]').first()).toContainText('worker-1');
   });
 
+  await test.step("students get the teacher's page", async () => {
+    await passTime(teacher, 10);
+    await run(clusterOf(teacher), 'kubectl create service nodeport web --tcp=80:80 --node-port=30080');
+    await passTime(teacher, 3);
+    await run(clusterOf(teacher), 'open 10.0.0.21:30080');
+    await expectSameRun(teacher, laptop);
+    const pane = laptop.getByRole('complementary', { name: 'browser' });
+    await expect(pane.frameLocator('iframe').locator('body')).toContainText('Welcome to nginx');
+  });
+
   await test.step('a question', () => askAndReveal(teacher, laptop, phone, crowd));
   await test.step('try it yourself', () => tryAndReturn(teacher, laptop));
 

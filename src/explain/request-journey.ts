@@ -4,7 +4,7 @@ import { nameOfProcess } from '../observe/model/leaders.ts';
 import { addressOf, routerOf } from '../observe/model/trips.ts';
 import type { World } from '../observe/model/world.ts';
 import type { Micros } from '../sim/env.ts';
-import type { RequestPath } from './request-path.ts';
+import { FORWARDS, type RequestPath } from './request-path.ts';
 
 export const HOP_STAGES = ['dns', 'connect', 'rules', 'arrive'] as const;
 
@@ -25,6 +25,9 @@ export function peerName(world: World, process: string): string {
     : nameOfProcess(world, process);
 }
 
+export const clientName = (world: World, { trip, fromBrowser }: Hop): string =>
+  fromBrowser ? 'your browser' : peerName(world, trip.from);
+
 export const lookupOf = ({ steps }: RequestPath): RequestPath['steps'][number] | undefined =>
   steps.findLast(({ nameServer }) => nameServer);
 
@@ -35,7 +38,7 @@ export function journeyOf(world: World, path: RequestPath): JourneyStep[] {
     const { trip } = hop;
     const router = routerOf(trip);
     const own: JourneyStep[] = [];
-    if (index === 0 && lookupOf(path))
+    if (index === 0 && lookupOf(path) && !hop.fromBrowser)
       own.push({
         stage: 'dns',
         title: 'The client looks up the name in DNS.',
@@ -43,8 +46,8 @@ export function journeyOf(world: World, path: RequestPath): JourneyStep[] {
       });
     own.push({
       stage: 'connect',
-      title: `${index === 0 && own.length === 0 ? 'First' : 'Next'}, ${peerName(world, trip.from)} connects to ${trip.dialled}.`,
-      text: '',
+      title: `${index === 0 && own.length === 0 ? 'First' : 'Next'}, ${clientName(world, hop)} connects to ${trip.dialled}.`,
+      text: hop.toForwarder ? `kubectl port-forward ${FORWARDS}.` : '',
     });
     if (router)
       own.push({

@@ -6,7 +6,7 @@ import type { World } from '../observe/model/world.ts';
 import { span } from '../observe/selectors/time-text.ts';
 import type { Micros } from '../sim/env.ts';
 import type { RuleHit } from '../sim/trace.ts';
-import { connectionTexts, lossText, reasonTexts, requestTexts } from './request-reasons.ts';
+import { connectionTexts, lossText, isOnInternet, reasonTexts, requestTexts, serverName } from './request-reasons.ts';
 import { choiceText, gatewayText } from './request-routing.ts';
 import { labelText } from '../observe/selectors/message-labels.ts';
 
@@ -33,13 +33,15 @@ export interface RequestPath extends RequestDiagnosis {
   readonly lines: readonly { readonly hosts: readonly string[]; readonly bad: boolean }[];
 }
 
+export const FORWARDS = 'passed it on through the API server and the kubelet';
+
 /** The way of a visit or a connection in words. Undefined: its records are gone. */
 export function pathOf(world: World, history: History, id: string): RequestPath | undefined {
   const diagnosis = diagnoseRequest({ world, history }, id);
   if (diagnosis === undefined) return undefined;
   const { visit, hops, routing } = diagnosis;
   const first = hops[0]?.trip;
-  const sender = first?.from ?? 'internet/internet';
+  const sender = first?.from ?? (visit?.load ? 'laptop/terminal' : 'internet/internet');
   const steps: PathStep[] = [];
   addDnsQueries(world, history, steps, visit?.cause ?? first?.cause, sender, first?.at ?? Infinity);
   steps.push(...hops.flatMap((hop) => stepsOfHop(world, hop, routing)));
@@ -55,12 +57,16 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   return { ...diagnosis, title, says, details, steps, lines };
 }
 
-function resultOf({ at, status, connected, error, took }: VisitRecord): PathStep {
-  if (connected) return { at, who: 'the visitor', does: `connected after ${span(took)}` };
+export const senderOf = ({ load }: VisitRecord): string => (load ? 'your browser' : 'the visitor');
+
+function resultOf(visit: VisitRecord): PathStep {
+  const { at, status, connected, error, took } = visit;
+  const who = senderOf(visit);
+  if (connected) return { at, who, does: `connected after ${span(took)}` };
   if (status === undefined)
-    return { at, who: 'the visitor', does: `gave up after ${span(took)}: ${error ?? ''}`, bad: true };
+    return { at, who, does: `${visit.load ? 'failed' : 'gave up'} after ${span(took)}: ${error ?? ''}`, bad: true };
   const does = `got ${status} after ${span(took)}`;
-  return status < 500 ? { at, who: 'the visitor', does } : { at, who: 'the visitor', does, bad: true };
+  return status < 500 ? { at, who, does } : { at, who, does, bad: true };
 }
 
 /** The questions that the sender asked name servers before it connected. */
@@ -85,7 +91,7 @@ function addDnsQueries(
     const answer = own.find(
       (message) => message.to === sender && message.at > question.at && message.label?.target === target,
     );
-    const server = nameOf(world, question.to);
+    const server = isOnInternet(question.to) ? "the internet's name server" : nameOfProcess(world, question.to);
     const does = `asked ${server} for ${name}`;
     if (answer === undefined)
       steps.push({
@@ -110,17 +116,23 @@ const lostIn = ({ dropped }: Message): { readonly detail: string } | Record<neve
   dropped === undefined ? {} : { detail: lossText(dropped) };
 
 function nameOf(world: World, process: string): string {
-  return process.startsWith('internet/') ? 'the visitor' : nameOfProcess(world, process);
+  return isOnInternet(process) ? 'the visitor' : nameOfProcess(world, process);
 }
 
-function stepsOfHop(world: World, { trip, failure }: Hop, routing: Routing | undefined): PathStep[] {
+function stepsOfHop(
+  world: World,
+  { trip, failure, fromBrowser, toForwarder }: Hop,
+  routing: Routing | undefined,
+): PathStep[] {
   const { at, dialled, rules, path } = trip;
-  const steps: PathStep[] = [{ at, who: nameOf(world, trip.from), does: `connected to ${dialled}` }];
+  const who = fromBrowser ? 'your browser' : nameOf(world, trip.from);
+  const steps: PathStep[] = [{ at, who, does: `connected to ${dialled}` }];
   for (const hit of rules) steps.push(stepOfRule(at, hit));
   if (path.length > 1) steps.push({ at, who: 'packets', does: `travelled ${path.join(' → ')}` });
   if (failure !== undefined)
     return [...steps, { at, who: '', does: connectionTexts(world, trip, failure)[0] ?? '', bad: true }];
-  steps.push({ at, who: nameOf(world, trip.to), does: 'accepted the connection' });
+  if (toForwarder) return [...steps, { at, who: 'kubectl port-forward', does: FORWARDS }];
+  steps.push({ at, who: serverName(world, trip.to), does: 'accepted the connection' });
   if (routing?.source === trip.to) steps.push({ at, who: gatewayText(routing), does: choiceText(routing) });
   return steps;
 }

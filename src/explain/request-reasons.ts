@@ -14,9 +14,15 @@ import { span } from '../observe/selectors/time-text.ts';
 import { counted, listed } from '../observe/selectors/words.ts';
 import { allowedBy } from './answers/policy.ts';
 import { lackOf, selectorText } from './answers/service.ts';
+import { browserTexts } from './browser-reasons.ts';
 import { machineKillTexts, overloadTexts, queuedProbeTexts } from './load-texts.ts';
 import { choiceText, whyGatewayAnswered } from './request-routing.ts';
 import type { RuleHit } from '../sim/trace.ts';
+
+export const isOnInternet = (process: string): boolean => process.startsWith('internet/');
+
+export const serverName = (world: World, process: string): string =>
+  isOnInternet(process) ? 'a server on the internet' : nameOfProcess(world, process);
 
 export function requestTexts(world: World, diagnosis: RequestDiagnosis): readonly string[] {
   const { reason, status, routing, server = '' } = diagnosis;
@@ -34,13 +40,15 @@ export function reasonTexts(
   world: World,
   { reason, status = 0, server: id, visit }: RequestDiagnosis,
 ): readonly string[] {
-  const server = id === undefined ? 'The server' : nameOfProcess(world, id);
+  const server = id === undefined ? 'The server' : serverName(world, id);
   switch (reason.kind) {
     case 'answered':
     case 'error':
       return status < 400
         ? [`It was served by ${server}.`]
         : [`It reached ${server}, but the app returned error ${status}.`];
+    case 'browser':
+      return browserTexts(reason);
     case 'forgotten':
       return ['This request is no longer in the history.', 'Ask about a newer one.'];
     case 'slow':
@@ -55,7 +63,7 @@ export function reasonTexts(
     case 'no-answer':
       return [`${server} accepted the connection but didn't respond.`, visit?.error ?? ''];
     case 'no-connection':
-      return ["The visitor couldn't connect.", visit?.error ?? ''];
+      return [`${visit?.load ? 'Your browser' : 'The visitor'} couldn't connect.`, visit?.error ?? ''];
     case 'connection':
       return connectionTexts(world, reason.trip, reason.failure);
     case 'lost':

@@ -130,7 +130,9 @@ export const isDecision = memoizeWeakly(({ key, created, before, value }: Revisi
 
 /** The kernel records an input, and the process that reads it records the same more precisely. */
 export function isDuplicateInput({ action }: Cause, next: Cause | undefined): boolean {
-  return action.by === 'input' && (next?.action.by === 'terminal' || next?.action.by === 'client');
+  const precise = next?.action;
+  const isLoad = precise?.by === 'visitor' && precise.browser === true;
+  return action.by === 'input' && (isLoad || precise?.by === 'terminal' || precise?.by === 'client');
 }
 
 export function stepOf(history: History, cause: Cause, about: ChainObject): Step {

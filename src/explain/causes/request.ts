@@ -11,6 +11,7 @@ import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { Loss, Routing } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { addressOf, isLoopbackOnly, partsOfAddress, type Trip } from '../../observe/model/trips.ts';
+import { allVisits } from '../../observe/model/visits.ts';
 import { hostOf, type Revision, type SandboxState } from '../../observe/model/world.ts';
 import { objectAt, versionsOf } from '../../observe/model/writes.ts';
 import { editBehind } from '../../observe/model/firewall.ts';
@@ -232,7 +233,8 @@ const MIN_SERVED = 3;
 /** The visits began to fail soon after a new version of this pod had started. */
 function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): Step[] {
   if (pod === undefined) return [];
-  const failures = facts.history.answers.items.filter((visit) => visit.at <= end && !isAnswered(visit));
+  const visits = allVisits(facts.history);
+  const failures = visits.filter((visit) => visit.at <= end && !isAnswered(visit));
   // Walk back to the start of the current run of failures.
   let at = end;
   for (const failure of failures.toReversed()) {
@@ -244,9 +246,7 @@ function newInputs(facts: Facts, pod: Partial<Pod> | undefined, end: Micros): St
     (podHistory) => controllerOf(podHistory.pod)?.uid !== controllerOf(first?.pod ?? {})?.uid,
   );
   if (first === undefined || older === undefined || at - first.created.at > STABLE_AFTER) return [];
-  const served = facts.history.answers.items.filter(
-    (visit) => visit.at > first.created.at && visit.at < at && isAnswered(visit),
-  );
+  const served = visits.filter((visit) => visit.at > first.created.at && visit.at < at && isAnswered(visit));
   const causes = new Set(served.map(({ cause }) => cause));
   const own = facts.history.trips.items.filter(
     ({ cause, to }) => causes.has(cause) && podOfProcess(facts.world, to)?.uid === first.pod.metadata?.uid,

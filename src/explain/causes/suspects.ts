@@ -1,5 +1,6 @@
 // When no record leads to a cause, these are the actions worth testing with a replay.
 import { outcomeOf } from '../../api/visitors.ts';
+import { allVisits } from '../../observe/model/visits.ts';
 import { diagnoseRequest } from '../../observe/diagnosis/request.ts';
 import type { Command } from '../../observe/model/commands.ts';
 import type { Cause } from '../../observe/model/world.ts';
@@ -43,7 +44,7 @@ function healthyPeriodOf(facts: Facts, { target, stored }: Subject): { from: Mic
   const { world, history } = facts;
   if (target.kind === 'request') {
     const { url, at = world.now } = diagnoseRequest(facts, target.id)?.visit ?? {};
-    const visits = history.answers.items.filter((visit) => visit.url === url && visit.at <= at);
+    const visits = allVisits(history).filter((visit) => visit.url === url && visit.at <= at);
     return lastPeriod(visits, (visit) => outcomeOf(visit) === 'served', at);
   }
   const pod = stored && target.kind !== 'component' ? failingPodOf(facts, stored) : undefined;

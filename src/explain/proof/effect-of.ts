@@ -10,6 +10,7 @@ import type { VisitRecord, History } from '../../observe/model/history.ts';
 import { etcdLeader, processOf } from '../../observe/model/leaders.ts';
 import { between } from '../../observe/model/ring.ts';
 import type { Target } from '../../observe/model/target.ts';
+import { findVisit } from '../../observe/model/visits.ts';
 import type { World } from '../../observe/model/world.ts';
 import { nodeKeyOf } from '../../observe/model/node-names.ts';
 
@@ -20,8 +21,9 @@ import { nodeKeyOf } from '../../observe/model/node-names.ts';
 export function effectOf(world: World, history: History, target: Target): Effect | undefined {
   const at = world.now;
   if (target.kind === 'request') {
-    const visit = history.answers.items.findLast(({ cause }) => cause === target.id);
-    if (visit !== undefined) return outcomeOf(visit) === 'served' ? undefined : effectOfVisit(visit);
+    const visit = findVisit(history, target.id);
+    // A proof measures the visitors' requests, which a load isn't one of.
+    if (visit !== undefined) return visit.load || outcomeOf(visit) === 'served' ? undefined : effectOfVisit(visit);
   }
   const recent = between(history.answers, at - RECOVERY + 1, at);
   const bad =

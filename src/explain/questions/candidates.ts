@@ -61,6 +61,15 @@ export function visits({ history }: Facts, ...only: readonly VisitOutcome[]): Ta
     .map(({ cause = '' }) => ({ kind: 'request', id: cause }));
 }
 
+/** The browser's loads, newest first. */
+export function pageLoads({ history }: Facts, onlyFailed = false): Target[] {
+  return history.pageLoads.items
+    .filter(({ status = 500 }) => !onlyFailed || status >= 400)
+    .slice(-MAX_CANDIDATES)
+    .reverse()
+    .map(({ request }) => ({ kind: 'request', id: request }));
+}
+
 export function schedulers({ world }: Facts): Target[] {
   const program = 'kube-scheduler';
   const hosts = believers(world).flatMap((believer) => (believer.program === program ? [believer.host] : []));

@@ -15,7 +15,7 @@ import type { Explanation, Facts, Question } from './question.ts';
 import { pending, placement } from './scheduling.ts';
 import { state } from './state.ts';
 import { originOf } from './steps.ts';
-import { failure, rule, slowness } from './visit.ts';
+import { failure, responder, rule, slowness } from './visit.ts';
 import { kill, otherwise } from './what-if.ts';
 import { targetOfWords } from './words.ts';
 
@@ -38,6 +38,7 @@ export const QUESTIONS: readonly Question[] = [
   deadEndpoint,
   failure,
   slowness,
+  responder,
   rule,
   kill,
   otherwise,

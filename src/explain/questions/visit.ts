@@ -1,14 +1,15 @@
 import { outcomeOf } from '../../api/visitors.ts';
 import { destinationOf } from '../../observe/model/trips.ts';
+import { findVisit } from '../../observe/model/visits.ts';
 import { evidenceOfRequest } from '../clues/index.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
 import { timeTables } from '../load-texts.ts';
 import { effectOfVisit } from '../proof/effect-of.ts';
-import { pathOf, type RequestPath } from '../request-path.ts';
+import { pathOf, senderOf, type RequestPath } from '../request-path.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
-import { visits } from './candidates.ts';
+import { pageLoads, visits } from './candidates.ts';
 import { Rank, type Facts, type Finding, type Question } from './question.ts';
 import { blameOn, merged, makeStep, waitStep } from './steps.ts';
 
@@ -21,22 +22,23 @@ export function aboutRequest(facts: Facts, path: RequestPath): Omit<Finding, 'sa
   const { visit } = path;
   const { clues = [], causes = [] } = path.bad ? evidenceOfRequest(facts, path) : {};
   const before = merged(causes).map((step) => ({ ...step, isKey: step.isKey === true && path.reason.kind === 'slow' }));
+  // Without an origin, the answer offers a replay, which can't measure a load of the browser.
+  const blame = blameOn(facts.history, causes);
   return {
     bad: path.bad,
     details: [...path.details, ...clues.map(({ says }) => says), path.title],
-    ...(path.bad && blameOn(facts.history, causes)),
+    ...(path.bad && (!visit?.load || blame.origin) && blame),
     steps: [...before, ...pathSteps(facts, path, visit)],
     list: 'path',
     diagram: visit?.cause === undefined ? undefined : { kind: 'visit', cause: visit.cause },
-    effect: path.bad && visit !== undefined ? effectOfVisit(visit) : undefined,
+    effect: path.bad && visit !== undefined && !visit.load ? effectOfVisit(visit) : undefined,
   };
 }
 
 const GONE: Finding = { bad: false, says: 'There is no record of this request at this point in the run.', steps: [] };
 
 function isSlow({ history }: Facts, { target }: Subject): boolean {
-  const visit =
-    target.kind === 'request' ? history.answers.items.findLast(({ cause }) => cause === target.id) : undefined;
+  const visit = target.kind === 'request' ? findVisit(history, target.id) : undefined;
   return visit !== undefined && outcomeOf(visit) === 'slow';
 }
 
@@ -60,7 +62,21 @@ export const failure: Question = {
   text: 'Why a 503 or a timeout?',
   label: 'Why did it fail?',
   rank: (facts, subject) => (!isSlow(facts, subject) && pathFor(facts, subject)?.bad === true ? Rank.first : undefined),
-  offer: { needs: 'No request has failed yet.', candidates: (facts) => visits(facts, 'failed') },
+  offer: {
+    needs: 'No request has failed yet.',
+    candidates: (facts) => [...visits(facts, 'failed'), ...pageLoads(facts, true)],
+  },
+  answer: answerOfTrouble,
+};
+
+export const responder: Question = {
+  name: 'responder',
+  text: 'Which Pod answered my browser?',
+  label: 'Who answered?',
+  rank(facts, subject) {
+    const path = pathFor(facts, subject);
+    return path?.visit?.load && !path.bad && !isSlow(facts, subject) ? Rank.first : undefined;
+  },
   answer: answerOfTrouble,
 };
 
@@ -69,7 +85,10 @@ export const rule: Question = {
   text: 'Which rule routed my packet?',
   label: 'Which rule routed it?',
   rank: (_, { target }) => (target.kind === 'request' ? Rank.usual : undefined),
-  offer: { needs: 'Open a Service in the Internet tab first.', candidates: visits },
+  offer: {
+    needs: 'Open a Service in the Internet tab first.',
+    candidates: (facts) => [...visits(facts), ...pageLoads(facts)],
+  },
   answer(facts, subject) {
     const path = pathFor(facts, subject);
     if (path === undefined) return GONE;
@@ -99,5 +118,9 @@ function pathSteps({ world }: Facts, { steps, lines }: RequestPath, visit: Visit
   });
   const last = all.at(-1);
   if (visit === undefined || last === undefined || visit.status !== undefined || visit.took < SECOND) return all;
-  return [...all.slice(0, -1), waitStep(visit.at - visit.took, visit.at, 'the visitor waits for a response'), last];
+  return [
+    ...all.slice(0, -1),
+    waitStep(visit.at - visit.took, visit.at, `${senderOf(visit)} waits for a response`),
+    last,
+  ];
 }

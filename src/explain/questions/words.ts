@@ -2,7 +2,15 @@
 import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { machineOf } from '../../observe/model/node-names.ts';
-import { etcdMembers, isDeletedOrTerminating, lastPodWrites, podTarget, schedulers, visits } from './candidates.ts';
+import {
+  etcdMembers,
+  isDeletedOrTerminating,
+  lastPodWrites,
+  pageLoads,
+  podTarget,
+  schedulers,
+  visits,
+} from './candidates.ts';
 import { changingCommands } from './commit.ts';
 import type { Facts } from './question.ts';
 
@@ -45,6 +53,7 @@ const NAMED = new Map<string, (facts: Facts, name: string) => Target[]>([
 const SINGLE = new Map<string, (facts: Facts) => Target[]>([
   ['etcd', (facts) => etcdMembers(facts).slice(0, 1)],
   ['scheduler', schedulers],
+  ['browser', (facts) => [...pageLoads(facts, true).slice(0, 1), ...pageLoads(facts).slice(0, 1)]],
   [
     'visit',
     (facts) => [

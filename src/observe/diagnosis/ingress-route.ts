@@ -17,7 +17,7 @@ export function routeOf(ingresses: readonly Partial<Ingress>[], url: string) {
   return { metadata, backend, asked: hostname + pathname };
 }
 
-function fitsHost(rule: string | undefined, host: string): boolean {
+export function fitsHost(rule: string | undefined, host: string): boolean {
   return rule === undefined || rule === '' || rule === host || rule === host.replace(/^[^.]+/, '*');
 }
 

@@ -147,7 +147,7 @@ function demandOn(run: Observed, server: ProcessId, at: Micros): Pick<Overload, 
   ];
   const visited = requests.flatMap(({ cause = '' }) => {
     const action = history.causes.get(cause)?.action;
-    return action?.by === 'visitor' ? [action.url] : [];
+    return action?.by === 'visitor' && !action.browser ? [action.url] : [];
   });
   const urls = 2 * visited.length > requests.length ? [...new Set(visited)] : [];
   const visits = between(history.answers, at - LOOK_BACK, at).filter(({ url }) => urls.includes(url));

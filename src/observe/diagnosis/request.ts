@@ -1,16 +1,20 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { isAnswered, outcomeOf } from '../../api/visitors.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { podOfProcess } from '../model/fold-traffic.ts';
 import type { History, Loss, Message, Routing, VisitRecord } from '../model/history.ts';
 import { nameOfProcess } from '../model/leaders.ts';
+import type { PageLoad } from '../model/page-loads.ts';
 import type { Ring } from '../model/ring.ts';
 import type { Trip } from '../model/trips.ts';
+import { findVisit } from '../model/visits.ts';
 import { objectAt, objectsAt, type Observed } from '../model/writes.ts';
 import { diagnoseConnection, lossOf, type ConnectionReason } from './connection.ts';
 import { diagnoseDelay, type Timing } from './delay.ts';
 import { diagnoseMachineKill, type MachineKill } from './machine-memory.ts';
 import { diagnoseLookup, type FailedLookup } from './name-servers.ts';
 import { diagnoseProbes, type QueuedProbe } from './overload.ts';
+import { diagnoseBrowser, forwardedPod, isOnLaptop, type BrowserReason } from './page-load.ts';
 import { routeOf } from './ingress-route.ts';
 import { diagnoseService, leadsNowhere, type ServiceReason } from './service.ts';
 
@@ -18,6 +22,10 @@ import { diagnoseService, leadsNowhere, type ServiceReason } from './service.ts'
 export interface Hop {
   readonly trip: Trip;
   readonly failure: ConnectionReason | undefined;
+  /** The laptop's browser opened it. */
+  readonly fromBrowser?: true;
+  /** kubectl port-forward accepted it. */
+  readonly toForwarder?: boolean;
 }
 
 export type RequestReason =
@@ -35,6 +43,7 @@ export type RequestReason =
   | { readonly kind: 'lost'; readonly loss: Loss }
   | { readonly kind: 'late'; readonly packet: Message; readonly delay: Micros }
   | FailedLookup
+  | ({ readonly kind: 'browser' } & BrowserReason)
   /** A Gateway or an ingress controller answered by itself. `ingress`: `namespace/name`. */
   | { readonly kind: 'gateway'; readonly routing: Routing; readonly service: ServiceReason | undefined }
   | { readonly kind: 'no-ingress-rule'; readonly asked: string; readonly url: string }
@@ -44,7 +53,7 @@ export interface RequestDiagnosis {
   /** Undefined: it is a call of a pod. */
   readonly visit: VisitRecord | undefined;
   readonly hops: readonly Hop[];
-  /** The process that took its last open connection. */
+  /** The process that took its last open connection. For a load of the browser, the one that responded. */
   readonly server: string | undefined;
   readonly status: number | undefined;
   /** The record of the Gateway that it passed. */
@@ -60,7 +69,8 @@ const known = new WeakMap<VisitRecord, RequestDiagnosis>();
 /** Follows a visit, by its cause, or a connection through the records of its packets. Undefined: the records are gone. */
 export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | undefined {
   const { history } = run;
-  const visit = history.answers.items.findLast((answer) => answer.cause === id);
+  const visit = findVisit(history, id);
+  const load = visit?.load;
   if (visit !== undefined && known.has(visit)) return known.get(visit);
   const first =
     visit === undefined
@@ -68,20 +78,30 @@ export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | u
       : history.trips.items.findLast((trip) => trip.cause === id && trip.from.startsWith('internet/'));
   const at = visit?.at ?? first?.at;
   if (at === undefined) return undefined;
-  const hops = first === undefined ? [] : follow(run, first, []);
+  const hops = load ? hopsOfLoad(run, load) : follow(run, first, []);
   const replies = visit
     ? []
     : history.messages.items.filter(({ connection, from }) => connection === id && from === first?.to);
   const status = replies.findLast(({ label }) => label?.status !== undefined)?.label?.status ?? visit?.status;
-  const server = hops.findLast(({ failure }) => failure === undefined)?.trip.to;
+  const servers = hops.flatMap(({ trip, failure }) => (failure ? [] : trip.to));
+  const responder = load?.pod && servers.find((one) => podOfProcess(run.world, one)?.uid === load.pod?.uid);
+  const server = responder ?? servers.at(-1);
   const found = { visit, hops, server, status, at, routing: routingOf(history, visit?.cause) };
+  const own =
+    load &&
+    diagnoseBrowser(
+      run,
+      load,
+      hops.map(({ trip }) => trip),
+    );
+  if (own) return { ...found, reason: { kind: 'browser', ...own }, bad: true };
   const plain = reasonOf(run, found) ?? { kind: visit || replies.length > 0 ? 'answered' : 'connected' };
   const reason = diagnoseLoad(run, found, plain) ?? plain;
   const isFine =
     reason.kind === 'gateway'
       ? reason.routing.result === 'redirected'
       : ['answered', 'connected'].includes(reason.kind);
-  const diagnosis = { ...found, reason, bad: !isFine };
+  const diagnosis = { ...found, reason, bad: !isFine || (load?.status ?? 0) >= 400 };
   if (visit !== undefined && ['slow', 'too-slow', 'queued-probe'].includes(reason.kind)) known.set(visit, diagnosis);
   return diagnosis;
 }
@@ -173,7 +193,7 @@ const INGRESS_CONTROLLERS = /ingress|traefik|envoy/;
 
 function diagnoseIngress(run: Observed, { visit, server = '', at }: Found): RequestReason | undefined {
   const names = `${run.world.processes.get(server)?.program ?? ''} ${nameOfProcess(run.world, server)}`;
-  if (visit === undefined || !INGRESS_CONTROLLERS.test(names)) return undefined;
+  if (visit === undefined || visit.load?.pod?.isProxy === false || !INGRESS_CONTROLLERS.test(names)) return undefined;
   const { metadata, backend, asked } = routeOf(objectsAt(run, 'ingresses', '', at), visit.url);
   if (backend === undefined) return { kind: 'no-ingress-rule', asked, url: visit.url };
   const { namespace = '', name = '' } = metadata ?? {};
@@ -186,8 +206,28 @@ function diagnoseIngress(run: Observed, { visit, server = '', at }: Found): Requ
 /** A proxy behind a proxy behind … */
 const MAX_DEPTH = 6;
 
+/** kubectl port-forward passes a load on through the API server, so its next connection is the runtime's, inside the Pod. */
+function hopsOfLoad(run: Observed, load: PageLoad): Hop[] {
+  const trips = run.history.trips.items.filter(({ cause }) => cause === load.request);
+  const first = trips.find(({ from }) => isOnLaptop(from));
+  const isRejected = load.failure?.reason === 'certificate' || load.failure?.reason === 'tls';
+  const [hop, ...further] = follow(run, first, []).map((own) => (isRejected ? asAccepted(run, own) : own));
+  if (hop === undefined) return [];
+  const toForwarder = forwardedPod(run, load) !== undefined;
+  const inside = toForwarder ? trips.find(({ from }) => !isOnLaptop(from)) : undefined;
+  return [{ ...hop, fromBrowser: true, toForwarder }, ...(inside ? follow(run, inside, []) : further)];
+}
+
+/** A failed TLS handshake looks like a reset, and its record names the server rather than the address. */
+function asAccepted({ world }: Observed, hop: Hop): Hop {
+  const { trip } = hop;
+  if (!world.processes.has(trip.dialled)) return hop;
+  return { trip: { ...trip, dialled: nameOfProcess(world, trip.to) }, failure: undefined };
+}
+
 /** One connection, and those that its server opened for the same reason. */
-function follow(run: Observed, trip: Trip, before: readonly Trip[]): Hop[] {
+function follow(run: Observed, trip: Trip | undefined, before: readonly Trip[]): Hop[] {
+  if (trip === undefined) return [];
   const failure = trip.failed && diagnoseConnection(run, trip);
   const further =
     failure || before.length >= MAX_DEPTH || trip.cause === undefined ? [] : furtherTrips(run.history, trip);

@@ -21,7 +21,7 @@ import { overwriteBy, type Overwrite } from './fold-raft.ts';
 import { keepCause, MAX_VISITS } from './kept-causes.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createLoadHistory, keepLoad, type LoadHistory } from './load-history.ts';
-import { createBrowserHistory, foldBrowser, type BrowserHistory } from './page-loads.ts';
+import { createBrowserHistory, foldBrowser, type BrowserHistory, type PageLoad } from './page-loads.ts';
 import { createRing, push, type Ring } from './ring.ts';
 import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
 import { foldTrips, type Trip } from './trips.ts';
@@ -99,6 +99,8 @@ export interface VisitRecord {
   readonly certificate?: string;
   /** The visit's action: all packets that it led to have this cause. */
   readonly cause?: string;
+  /** It is a load of the laptop's browser. See `visits.ts`. */
+  readonly load?: PageLoad;
 }
 
 /** A packet that did not get through. */

@@ -2,6 +2,7 @@ import { outcomeOf } from '../../api/visitors.ts';
 import { isPerson } from '../../sim/action.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { podOfProcess } from '../model/fold-traffic.ts';
+import { asVisit } from '../model/visits.ts';
 import type { Observed } from '../model/writes.ts';
 import { nameIn } from '../store/stored.ts';
 import { isSystem } from './system-namespaces.ts';
@@ -11,6 +12,7 @@ import { instant } from './time-text.ts';
 const HOLD_TIME = 15 * SECOND;
 /** Enough for HOLD_TIME at the highest rate of visitors. */
 const MAX_SCANNED = 4_000;
+const MAX_LOADS = 100;
 
 interface Candidate {
   readonly id: string;
@@ -35,10 +37,11 @@ export function recentRequests(
 
 /** Visits, and the connections that users' Pods open by themselves. Newest first. */
 function candidatesOf({ world, history }: Observed): Candidate[] {
-  const visits = history.answers.items.slice(-MAX_SCANNED).map((visit) => ({
+  const loads = history.pageLoads.items.slice(-MAX_LOADS).map(asVisit);
+  const visits = [...history.answers.items.slice(-MAX_SCANNED), ...loads].map((visit) => ({
     id: visit.cause ?? '',
     at: visit.at,
-    text: visit.url,
+    text: visit.load ? `${visit.url} in your browser` : visit.url,
     failed: !visit.connected && outcomeOf(visit) === 'failed',
     isOwn: !visit.regular,
   }));

@@ -3,7 +3,17 @@ import type { AnsweringPod } from '../../observe/model/answering-pod.ts';
 import type { RecentLoad } from '../../observe/selectors/browser.ts';
 import { cellText, newsOf, shortPodName, shortUrl } from './words.ts';
 
-const POD: AnsweringPod = { name: 'shop-6c9f7d-rssn7', uid: 'a', key: '', host: 'worker-2', owner: 'shop', revision: 1, colour: 1, isProxy: false };
+const POD: AnsweringPod = {
+  name: 'shop-6c9f7d-rssn7',
+  uid: 'a',
+  key: '',
+  host: 'worker-2',
+  owner: 'shop',
+  revision: 1,
+  template: 'shop-1',
+  colour: 1,
+  isProxy: false,
+};
 
 /** Loads of Every second. A digit is a revision's response, and `x` a refused connection. */
 function loadsOf(strip: string): RecentLoad[] {

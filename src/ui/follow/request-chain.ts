@@ -46,6 +46,8 @@ function arrowOf(world: World, path: RequestPath, { stage, hop }: JourneyStep): 
   const { trip, failure } = hop;
   const client = actorOf(world, trip.from);
   if (stage === 'dns') return { from: client, to: actorOf(world, lookupOf(path)?.nameServer ?? '') };
+  const forwarded = hop.toForwarder ? path.hops[1] : undefined;
+  if (forwarded) return { from: client, to: actorOf(world, forwarded.trip.from) };
   const router = routerOf(trip);
   if (stage === 'connect' && router) return { from: client, to: rulesOn(router.host) };
   const from = router ? rulesOn(router.host) : client;

@@ -5,6 +5,7 @@ import { NO_VISITS } from '../../observe/model/fold-traffic.ts';
 import type { VisitCounts } from '../../observe/model/world.ts';
 import { recentCounts } from '../../observe/selectors/load.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
+import { useTrace } from '../session/use-run.ts';
 import type { Box, Role } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import type { MachineView } from './map-view.ts';
@@ -20,16 +21,14 @@ interface Props extends Marks {
 }
 
 export const Site = memo(function Site({ view, box, role, ...marks }: Props): ReactNode {
+  // Once the browser has sent requests from the laptop, kubectl is no longer its only client.
+  const hasBrowsed = useTrace(({ model }) => role === 'laptop' && model.history.pageLoads.items.length > 0);
+  const name = hasBrowsed ? 'Laptop' : SITE_NAMES[role];
   return (
-    <div
-      className={`nopan ${css.site}`}
-      style={boxStyle(box)}
-      data-site={role}
-      {...machineProps(view, marks, SITE_NAMES[role])}
-    >
-      <b translate={role === 'laptop' ? 'no' : undefined}>
+    <div className={`nopan ${css.site}`} style={boxStyle(box)} data-site={role} {...machineProps(view, marks, name)}>
+      <b translate={role === 'laptop' && !hasBrowsed ? 'no' : undefined}>
         <FaultIcons view={view} />
-        {SITE_NAMES[role]}
+        {name}
       </b>
       {role === 'internet' && <Visits />}
     </div>

@@ -2,6 +2,7 @@ import { outcomeOf } from '../../api/visitors.ts';
 import type { History } from '../../observe/model/history.ts';
 import type { DiagramOf } from '../../observe/model/target.ts';
 import { shorten } from '../../observe/selectors/log-rows.ts';
+import { asVisit } from '../../observe/model/visits.ts';
 import { instant } from '../../observe/selectors/time-text.ts';
 
 export interface Choice {
@@ -12,7 +13,7 @@ export interface Choice {
 const MAX_OF_KIND = 8;
 
 /** The user's writes, the elections and the visits. Of each kind, the newest comes first. */
-export function choicesOf({ proposals, elections, answers }: History): Choice[] {
+export function choicesOf({ proposals, elections, answers, pageLoads }: History): Choice[] {
   const newest = <T>(items: readonly T[]): T[] => items.slice(-MAX_OF_KIND).reverse();
   return [
     ...newest(
@@ -25,9 +26,9 @@ export function choicesOf({ proposals, elections, answers }: History): Choice[] 
       of: { kind: 'election', term },
       text: `${instant(at)} election of ${host}, term ${term}`,
     })),
-    ...newest(answers.items).map((visit): Choice => ({
+    ...[...newest(answers.items), ...newest(pageLoads.items).map(asVisit)].map((visit): Choice => ({
       of: { kind: 'visit', cause: visit.cause ?? '' },
-      text: `${instant(visit.at)} ${{ served: 'request', slow: 'slow request', failed: 'failed request' }[outcomeOf(visit)]} to ${visit.url}`,
+      text: `${instant(visit.at)} ${{ served: 'request', slow: 'slow request', failed: 'failed request' }[outcomeOf(visit)]} to ${visit.url}${visit.load ? ' from your browser' : ''}`,
     })),
   ];
 }

@@ -59,8 +59,13 @@ export function recordsOf(source: Source, from: Micros, to: Micros): Records {
 }
 
 /** The map's order, read from the clients towards etcd. */
-const PLACES = ['laptop', 'door', 'internet', 'rules', 'other', 'load-balancer', 'kube-apiserver', 'etcd'];
-const CLIENTS: Readonly<Record<string, string>> = { laptop: 'kubectl', door: 'your kubectl', internet: 'visitor' };
+const PLACES = ['browser', 'laptop', 'door', 'internet', 'rules', 'other', 'load-balancer', 'kube-apiserver', 'etcd'];
+const CLIENTS: Readonly<Record<string, string>> = {
+  browser: 'your browser',
+  laptop: 'kubectl',
+  door: 'your kubectl',
+  internet: 'visitor',
+};
 
 export function addLane(records: Records, host: string, name: string, place: string): string {
   const id = `${name} on ${host}`;
@@ -90,7 +95,7 @@ export function laneOf(records: Records, process: string): string {
 export const etcdLane = (records: Records, host: string): string => addLane(records, host, 'etcd', 'etcd');
 
 /** A lane in a sentence. */
-export const called = (lane: string): string => lane.replace(/ on (laptop|door|internet|balancer)$/, '');
+export const called = (lane: string): string => lane.replace(/ on (browser|laptop|door|internet|balancer)$/, '');
 
 export const textIn = (packet: Packet | undefined): string => labelText(packet?.label);
 

@@ -1,7 +1,9 @@
+import { isOnLaptop } from '../../observe/diagnosis/page-load.ts';
 import { destinationOf } from '../../observe/model/trips.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { RuleHit, TraceEvent } from '../../sim/trace.ts';
 import { oldest } from '../stores/journal.ts';
+import { findVisit } from '../../observe/model/visits.ts';
 import { hostOf } from '../../observe/model/world.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import type { Arrow, Episode, Item, NoEpisode } from './episode.ts';
@@ -21,15 +23,18 @@ import {
 
 /** A visit that fans out shows only its first messages. */
 const MAX_MESSAGES = 60;
+const BROWSER = 'browser/browser';
 
 /** A visit with its connections, the rules that led them, and all requests that it caused. */
 export function visitEpisode(source: Source, cause: string): Episode | NoEpisode {
-  const visit = source.history.answers.items.findLast((answer) => answer.cause === cause);
+  const visit = findVisit(source.history, cause);
   if (visit === undefined || visit.at - visit.took < oldest(source.journal)) return { reason: GONE };
   const { at, took, url, status, error = '' } = visit;
   const answer = visit.connected ? 'a connection' : status;
-  const records = recordsOf(source, at - took, at);
-  const own = records.packets.filter((packet) => packet.cause === cause && ['pod', 'dns'].includes(packet.protocol));
+  const all = recordsOf(source, at - took, at);
+  const records = visit.load ? withBrowser(all, cause) : all;
+  const protocols = visit.load ? ['pod', 'dns', 'api', 'kubelet', 'cri'] : ['pod', 'dns'];
+  const own = records.packets.filter((packet) => packet.cause === cause && protocols.includes(packet.protocol));
   const packets = own
     .filter(
       (one) =>
@@ -39,7 +44,7 @@ export function visitEpisode(source: Source, cause: string): Episode | NoEpisode
         ),
     )
     .slice(0, MAX_MESSAGES);
-  const visitor = laneOf(records, 'internet/internet');
+  const visitor = laneOf(records, visit.load ? BROWSER : 'internet/internet');
   const result =
     answer === undefined
       ? markOf(visitor, at, 'gives up', `gives up after ${span(took)}: ${error}`, {
@@ -71,6 +76,21 @@ export function visitEpisode(source: Source, cause: string): Episode | NoEpisode
     items.filter(({ until }) => until <= at),
     packets,
   );
+}
+
+/** The browser shares its process with kubectl, which may forward its request, but it gets a lane of its own. */
+function withBrowser(records: Records, cause: string): Records {
+  const renamed = (process: string): string => (isOnLaptop(process) ? BROWSER : process);
+  const packets = records.packets.map((one) => {
+    if (one.cause !== cause || one.protocol === 'api') return one;
+    if (one.from !== one.to) return { ...one, from: renamed(one.from), to: renamed(one.to) };
+    return one.label?.shape === 'request' ? { ...one, from: renamed(one.from) } : { ...one, to: renamed(one.to) };
+  });
+  const events = records.events.map((event) => {
+    if (event.kind === 'drop') return { ...event, source: renamed(event.source) };
+    return event.kind === 'connection' ? { ...event, from: renamed(event.from) } : event;
+  });
+  return { ...records, packets, events };
 }
 
 const rulesLane = (records: Records, host: string): string => addLane(records, host, 'iptables rules', 'rules');

@@ -123,13 +123,13 @@ function foldPacket(
   const hue = hueOf(protocol, from, to);
   const isData = protocol === 'pod' || protocol === 'dns';
   const action = causes.causes.get(event.cause ?? '')?.action;
-  if (action?.by === 'visitor' && hasRush(world.visitors, action.url)) return;
+  const visit = action?.by === 'visitor' && !action.browser ? action : undefined;
+  if (visit && hasRush(world.visitors, visit.url)) return;
   const isUpkeep = isRoutine(world, causes, event);
-  const isSingleVisit = action?.by === 'visitor' && !world.visitors.some(({ url }) => url === action.url);
+  const isSingleVisit = visit !== undefined && !world.visitors.some(({ url }) => url === visit.url);
   // The trail stands for the control plane's reaction to a command, which can be thousands of packets.
   const isReaction = CONTROL_HUES.includes(hue) && !(action !== undefined && isPerson(action));
-  const isOwn =
-    !isUpkeep && !isReaction && (isSingleVisit || (action?.by !== 'visitor' && isPersons(causes, event.cause)));
+  const isOwn = !isUpkeep && !isReaction && (isSingleVisit || (visit === undefined && isPersons(causes, event.cause)));
   // Lanes stand for steady traffic, so dots are for what a person caused, for elections and for slow motion.
   const routine = isUpkeep || !(isOwn || isVote(event) || speed < 1);
   if (flights.live.length >= (routine ? MOST_ROUTINE : MOST)) return;

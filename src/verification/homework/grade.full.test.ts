@@ -81,6 +81,16 @@ describe('the grader', () => {
     expect(await resultOf(work, { text: broken })).toMatch(/^not checkable \(A lesson query failed/);
   });
 
+  it('judges what the browser showed, and lets a student browse during the set-up', async () => {
+    const browsing = text.replace('wait configmap/copy', 'wait configmap/copy and browser-repeating');
+    const resultWith = (edited: readonly Input[]): Promise<string> =>
+      resultOf(workWith({ inputs: edited }, { lessonHash: lessonHash(browsing) }), { text: browsing });
+    expect(await resultWith(withMessage({ session: 0, kind: 'browser', input: { do: 'repeat', on: true } }))).toBe(
+      'solved alone',
+    );
+    expect(await resultWith(inputs)).toMatch(/^not solved/);
+  });
+
   it('ends an endless run', async () => {
     const endless = workWith({ inputs: without('copy'), until: 1e15 });
     expect(await resultOf(endless, {}, MINUTE)).toBe(

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { RequestPath } from '../../../explain/request-path.ts';
 import type { Hop } from '../../../observe/diagnosis/request.ts';
-import { HOP_STAGES, lookupOf, peerName, type JourneyStep } from '../../../explain/request-journey.ts';
+import { clientName, HOP_STAGES, lookupOf, peerName, type JourneyStep } from '../../../explain/request-journey.ts';
 import { addressOf, partsOfAddress, stopperOf } from '../../../observe/model/trips.ts';
 import type { World } from '../../../observe/model/world.ts';
 import { listed } from '../../../observe/selectors/words.ts';
@@ -90,9 +90,9 @@ function Connection({ path, hop, step }: Props): ReactNode {
         {earlier.length > 0 && (
           <Side direction="then" tone="plain">
             <Heading title="Client" />
-            {earlier.slice(-MAX_EARLIER_HOPS).map(({ trip: { connection, from, dialled } }) => (
-              <p key={connection}>
-                <small>{`${peerName(present, from)} connected to ${dialled}`}</small>
+            {earlier.slice(-MAX_EARLIER_HOPS).map((before) => (
+              <p key={before.trip.connection}>
+                <small>{`${clientName(present, before)} connected to ${before.trip.dialled}`}</small>
               </p>
             ))}
           </Side>
@@ -107,7 +107,7 @@ function Connection({ path, hop, step }: Props): ReactNode {
         )}
         <Card tone={toneOf('connect')} className={css.stop}>
           <Heading title={earlier.length > 0 ? forwarder : 'Client'} />
-          <p translate="no">{peerName(present, trip.from)}</p>
+          <p translate="no">{clientName(present, hop)}</p>
           {path.visit && <small translate="no">{`for ${path.visit.url}`}</small>}
         </Card>
       </div>

@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { actionsOf } from '../../../proof/actions.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { createSession } from '../../../sim/hub.ts';
 import { createInThread } from '../../../sim/placement/in-thread.ts';
@@ -34,6 +35,25 @@ test('Undo takes back the last step of the user, and neither reads nor parts of 
   expect(last(off, request('PATCH'))?.text).toBe('PATCH /x');
   expect(last(off, inputs.file('a.yaml', ''))?.text).toBe('save a.yaml');
   expect(lastAction(timed(off, request('GET')), SECOND)).toBeUndefined();
+});
+
+test("Undo skips the browser's loads, but not a form that it posts", () => {
+  const last = (...actions: readonly InputAction[]) => lastAction(timed(...actions), -1)?.text;
+  const off = inputs.fault('power-off cp-1');
+  const loads = [
+    inputs.browser({ do: 'reload' }),
+    inputs.browser({ do: 'repeat', on: false }),
+    inputs.browser({ do: 'login', user: 'ada', password: 'secret' }),
+    inputs.browser({ do: 'submit', action: '/find', method: 'GET', fields: [] }),
+  ];
+  const post = inputs.browser({ do: 'submit', action: '/login?key=1', method: 'POST', fields: [['password', 'x']] });
+  expect(last(off, ...loads)).toBe('power-off cp-1');
+  expect(last(off, post, ...loads)).toBe('POST /login in the browser');
+  const actions = actionsOf(timed(inputs.line(0, 'ls'), ...loads, post));
+  expect(actions.map(({ text, inputs: own }) => [text, own])).toEqual([
+    ['ls', [0]],
+    ['POST /login in the browser', [5]],
+  ]);
 });
 
 test('a branch has the inputs before its moment, or all but the removed ones', () => {

@@ -1,0 +1,99 @@
+// The browser's loads are part of the run, so lessons, Why?, Undo and links all know them.
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { fragmentOf } from '../src/ui/lessons/address.ts';
+import { runFragment } from '../src/ui/share/run-link.ts';
+import { closeAllPages, openPaused, run } from './cluster-page.ts';
+import { LessonPage } from './lesson-page.ts';
+import { passTime, passTimeUntil, recordingOf } from './session.ts';
+
+test.afterAll(closeAllPages);
+
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const paneOf = (page: Page): Locator => page.getByRole('complementary', { name: 'browser' });
+const resultOf = (page: Page): Locator => paneOf(page).locator('[data-result]');
+const pageOf = (page: Page): Locator => paneOf(page).frameLocator('iframe').locator('body');
+const cellsOf = (page: Page): Promise<(string | null)[]> =>
+  paneOf(page)
+    .getByRole('toolbar', { name: 'Recent loads' })
+    .getByRole('button')
+    .evaluateAll((cells) => cells.slice(-5).map((cell) => cell.getAttribute('aria-label')));
+
+test('Why? explains a failed load, Undo brings the page back despite reloads, and a link shows the same', async ({
+  page,
+}) => {
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  await run(cluster, 'kubectl create deployment web --image=nginx');
+  await run(cluster, 'kubectl create service nodeport web --tcp=80:80 --node-port=30080');
+  await passTime(page, 15);
+  await run(cluster, 'open 10.0.0.11:30080');
+  await paneOf(page).getByText('Every second').click();
+  await passTime(page, 5);
+  await expect(pageOf(page)).toContainText('Welcome to nginx');
+
+  await run(cluster, 'fault power-off worker-1');
+  for (let i = 0; i < 2; i++) {
+    await button(page, 'Reload').click();
+    await passTime(page, 1);
+  }
+  await passTimeUntil(paneOf(page).getByRole('group', { name: 'Error page' }));
+  await paneOf(page).getByRole('button', { name: 'Why?' }).click();
+  await expect(page.getByText('worker-1 is down').first()).toBeVisible();
+  await expect(page.getByText('your browser').first()).toBeVisible();
+
+  await button(page, 'Undo').click();
+  await expect(page.getByText(/before: fault power-off worker-1/).first()).toBeVisible();
+  await expect(pageOf(page)).toContainText('Welcome to nginx');
+  const before = await cellsOf(page);
+  await passTime(page, 3);
+  await expect.poll(() => cellsOf(page)).not.toEqual(before);
+  await expect(resultOf(page)).toContainText('200');
+
+  const recording = await recordingOf(page);
+  const reader = await page.context().newPage();
+  await reader.goto(`./#${runFragment({ ...recording, moment: recording.until, view: { browser: true } })}`);
+  await expect.poll(() => cellsOf(reader)).toEqual(await cellsOf(page));
+  await expect(pageOf(reader)).toContainText('Welcome to nginx');
+});
+
+const LESSON = `---
+title: A page
+machines: controlPlanes=1 workers=1
+---
+
+~~~setup
+kubectl create deployment web --image=nginx
+kubectl create service nodeport web --tcp=80:80 --node-port=30080
+wait ready-pods 1
+run 3s
+let ip = address worker-1
+~~~
+
+## Change the server
+
+~~~show
+browser: http://{{ip}}:30080/ every second
+~~~
+
+~~~do
+kubectl set image deployment/web nginx=httpd
+~~~
+
+~~~until
+wait browser-text contains "It works"
+~~~
+`.replaceAll('~', '`');
+
+test('a lesson opens the browser once, also after a reload, and judges its page', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  await page.goto(`./#${fragmentOf({ text: LESSON })}&placement=in-thread`);
+  await lesson.ready();
+  await expect(pageOf(page)).toContainText('Welcome to nginx');
+  await page.reload();
+  await lesson.ready();
+  await expect(pageOf(page)).toContainText('Welcome to nginx');
+  expect(JSON.stringify((await recordingOf(page)).inputs).match(/:30080\//g)).toHaveLength(1);
+  await button(page, 'Show me').click();
+  await lesson.waitFor('reveal', 'end');
+  await expect(pageOf(page)).toContainText('It works');
+  expect(lesson.problems).toEqual([]);
+});
