@@ -73,7 +73,7 @@ function ResultLine({ load, canExplain }: { readonly load: PageLoad; readonly ca
         {failure ? 'after' : 'in'} {span(took)}
         {pod && (
           <>
-            {' from '}
+            {pod.isProxy ? ' from proxy ' : ' from '}
             {canExplain ? (
               <button type="button" aria-description={`Inspect Pod ${pod.name}`} onClick={inspect}>
                 {name}

@@ -114,7 +114,7 @@ export function cellText(load: RecentLoad): string {
 export function loadText({ status, failure: failed, took, pod }: RecentLoad): string {
   if (failed) return `${FAILURES[failed.reason].short} after ${span(took)}`;
   const revision = pod?.revision === undefined ? '' : `, revision ${pod.revision}`;
-  return `${status} in ${span(took)}${pod ? ` from ${pod.name} on ${pod.host}${revision}` : ''}`;
+  return `${status} in ${span(took)}${pod ? ` from ${pod.isProxy ? 'proxy ' : ''}${pod.name} on ${pod.host}${revision}` : ''}`;
 }
 
 /** An outcome is news if none of so many earlier loads had it, and a failure is over after so many loads without one. */
