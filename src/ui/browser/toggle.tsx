@@ -10,6 +10,7 @@ import css from './toggle.module.css';
 
 export const TOGGLE_BROWSER: Command = {
   name: 'Show or hide the browser',
+  label: 'Browser',
   key: 'J',
   act({ run }) {
     const { browser = false, set } = run.view.getState();
