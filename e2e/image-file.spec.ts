@@ -18,6 +18,7 @@ test('the editor completes and checks an image description, and still checks man
   const expectSuggestions = async (text: string, names: string[]): Promise<void> => {
     await write(text);
     await page.keyboard.press('Control+Space');
+    await expect(suggestions.first()).toBeVisible();
     await expect(suggestions).toContainText(names);
     if (process.env['PICTURES'] !== undefined)
       await page.screenshot({ path: `${process.env['PICTURES']}/image-${names[0]}.png` });
