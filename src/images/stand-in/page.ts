@@ -1,8 +1,8 @@
 import { escapeHtml } from '../../lib/html-text.ts';
 import type { Task } from '../../unix/task.ts';
 
-/** White text is readable on each. With seven colours, tags that differ by one in a digit never share a colour. */
-const COLOURS = ['#1d4ed8', '#b45309', '#15803d', '#a21caf', '#0e7490', '#b91c1c', '#44403c'];
+/** White text is readable on each, and none is an error's red. With seven colours, tags that differ by one in a digit never share a colour. */
+const COLOURS = ['#1d4ed8', '#b45309', '#15803d', '#a21caf', '#0e7490', '#4c1d95', '#44403c'];
 
 function colourOf(image: string): string | undefined {
   let index = 0;
@@ -10,15 +10,18 @@ function colourOf(image: string): string | undefined {
   return COLOURS[index];
 }
 
-const STYLE = `body { margin: 0; font: 1.1rem/1.4 system-ui, sans-serif; background: #fff; color: #1c1917; overflow-wrap: anywhere }
-header, main { padding: 1.25rem 1.5rem }
+/** A longer tag, such as a commit hash, would fill the page in large type. */
+const MAX_LARGE_TAG = 12;
+
+const STYLE = `body { margin: 0; font: 1rem/1.3 system-ui, sans-serif; background: #fff; color: #44403c; overflow-wrap: anywhere }
+header, main { padding: 0.75rem 1rem }
 header { color: #fff }
-h1, p, dd { margin: 0 }
-h1 { font-size: 1.4rem }
-h1 span { display: block; font-size: 3.5rem; line-height: 1.15 }
-dl { margin: 0 0 1rem }
-dt, main p { color: #57534e }
-dd { font: bold 1.25rem ui-monospace, monospace }`;
+h1, p { margin: 0 }
+h1 { font-size: 1.1rem }
+h1 span { display: block }
+.large { font-size: 3rem; line-height: 1.15 }
+main p { margin-bottom: 0.5rem }
+b { color: #1c1917 }`;
 
 /** Names the Pod, image and tag, so that users can follow a rollout. Browsers get HTML, and other clients get text. */
 export function standInPage(
@@ -41,10 +44,10 @@ ${STYLE}
 <body>
 <header style="background: ${colourOf(image)}">
 <p>Stand-in for</p>
-<h1>${escapeHtml(name)} <span>${escapeHtml(tag ?? 'no tag')}</span></h1>
+<h1>${escapeHtml(name)} <span${(tag ?? '').length > MAX_LARGE_TAG ? '' : ' class="large"'}>${escapeHtml(tag ?? 'no tag')}</span></h1>
 </header>
 <main>
-<dl><dt>Pod</dt> <dd>${escapeHtml(pod)}</dd></dl>
+<p>Pod <b>${escapeHtml(pod)}</b></p>
 <p>${escapeHtml(notice)}</p>
 </main>
 </body>
