@@ -18,7 +18,7 @@ test('the editor completes and checks an image description, and still checks man
   const expectSuggestions = async (text: string, names: string[]): Promise<void> => {
     await write(text);
     await page.keyboard.press('Control+Space');
-    await expect(suggestions.first()).toBeVisible();
+    await expect(suggestions.first()).toBeInViewport();
     await expect(suggestions).toContainText(names);
     if (process.env['PICTURES'] !== undefined)
       await page.screenshot({ path: `${process.env['PICTURES']}/image-${names[0]}.png` });
@@ -35,7 +35,7 @@ test('the editor completes and checks an image description, and still checks man
   await write(`${head}routes:\n  /: {status: 700}\n  /a: {body: x}\n  /b: ok\n`);
   await expect(marks).toHaveCount(2);
   await page.locator('.view-line').getByText('routes', { exact: true }).hover();
-  await expect(page.locator('.monaco-hover:visible')).toContainText('Responses by path');
+  await expect(page.locator('.monaco-hover:visible').getByText('Responses by path')).toBeInViewport();
   await write('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\nimage: x\n');
   await expect(marks).toHaveCount(1);
 
