@@ -11,8 +11,8 @@ import {
   MAX_ENTRIES,
   MAX_TEMPLATE_LENGTH,
   type Schema,
-} from './image-schema.ts';
-import { placeholdersIn, type PlaceholderKind } from './placeholders.ts';
+} from '../api/image-file/schema.ts';
+import { placeholdersIn, type PlaceholderKind } from '../api/image-file/placeholders.ts';
 
 export interface DescribedResponse {
   readonly status?: number;

@@ -4,7 +4,7 @@ import { isObject } from '../lib/json.ts';
 import { MEMORY_SIZE } from '../sim/hardware.ts';
 import type { RequestCost } from '../sim/request-cost.ts';
 import { readApplication, type Application } from './application.ts';
-import { IMAGE_SCHEMA } from './image-schema.ts';
+import { IMAGE_SCHEMA } from '../api/image-file/schema.ts';
 import type { CatalogueEntry } from './releases.ts';
 import { formatReference, manifestOf, parseReference } from './image.ts';
 import { builtEntry, type BuiltImage } from './built-image.ts';

@@ -4,7 +4,7 @@ import { parseDuration } from '../../lib/duration.ts';
 import { isObject } from '../../lib/json.ts';
 import { parseUrl } from '../../lib/url.ts';
 import { fieldText, readCustomImage, type CustomImage } from '../../oci/custom-image.ts';
-import { BASIC_FIELDS } from '../../oci/image-schema.ts';
+import { BASIC_FIELDS } from '../../api/image-file/schema.ts';
 import { MINUTE } from '../../sim/env.ts';
 import { FAILURE_NAMES, WARNING_IDS, type DrillFiles, type FailureName, type SourceLocation } from '../result.ts';
 import { errorAt, type AcceptEntry, type DrillSettings, type InputDocument } from './application.ts';

@@ -7,7 +7,7 @@ import {
   type Route,
 } from '../../oci/application.ts';
 import type { CustomImage } from '../../oci/custom-image.ts';
-import { placeholdersIn } from '../../oci/placeholders.ts';
+import { placeholdersIn } from '../../api/image-file/placeholders.ts';
 import type { Page, Visit } from '../apps/service.ts';
 import { callDependency, count } from './dependencies.ts';
 import { escapeFor, escapeInUrl, render, Unavailable, type Scope } from './template.ts';

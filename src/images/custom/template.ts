@@ -2,7 +2,7 @@
 import { escapeHtml } from '../../lib/html-text.ts';
 import { readJson } from '../../lib/json.ts';
 import { MEBIBYTE } from '../../lib/limits.ts';
-import { parseTemplate, type Placeholder } from '../../oci/placeholders.ts';
+import { parseTemplate, type Placeholder } from '../../api/image-file/placeholders.ts';
 import { FileError } from '../../unix/file-system.ts';
 import type { Visit } from '../apps/service.ts';
 

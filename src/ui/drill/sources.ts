@@ -5,7 +5,7 @@ import type { DrillFiles, DrillInput } from '../../drill/result.ts';
 import { isObject } from '../../lib/json.ts';
 import { emitYaml, parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml/index.ts';
 import type { Stored } from '../../observe/store/stored.ts';
-import { APPLICATION_FIELDS } from '../../oci/image-schema.ts';
+import { APPLICATION_FIELDS } from '../../api/image-file/schema.ts';
 import { KUSTOMIZATIONS } from '../editor/apply-command.ts';
 import type { Files } from '../session/laptop-files.ts';
 

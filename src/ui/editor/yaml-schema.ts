@@ -7,7 +7,7 @@ import { apiVersionOf } from '../../api/scheme.ts';
 import { fieldsOf, type Shape } from '../../api/schema.ts';
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
-import { IMAGE_SCHEMA } from '../../oci/image-schema.ts';
+import { IMAGE_SCHEMA } from '../../api/image-file/schema.ts';
 import { editorSchema } from './custom-schema.ts';
 
 interface Parts {

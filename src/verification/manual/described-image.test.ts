@@ -3,8 +3,8 @@ import { MAX_RESPONSE_LENGTH } from '../../images/custom/template.ts';
 import { MEBIBYTE } from '../../lib/limits.ts';
 import { parseYaml } from '../../lib/yaml/index.ts';
 import { readCustomImage } from '../../oci/custom-image.ts';
-import { MAX_ENTRIES, MAX_TEMPLATE_LENGTH } from '../../oci/image-schema.ts';
-import { PLACEHOLDER_FORMS } from '../../oci/placeholders.ts';
+import { MAX_ENTRIES, MAX_TEMPLATE_LENGTH } from '../../api/image-file/schema.ts';
+import { PLACEHOLDER_FORMS } from '../../api/image-file/placeholders.ts';
 import { readPage } from './pages.testing.ts';
 
 const PAGE = readPage('images.md');

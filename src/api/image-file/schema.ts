@@ -1,5 +1,5 @@
 // The fields of image.yaml as a JSON schema. The editor completes from it, and `docker push` checks routes, dependencies and counters against it.
-import { isObject } from '../lib/json.ts';
+import { isObject } from '../../lib/json.ts';
 import { PLACEHOLDER_FORMS, type PlaceholderKind } from './placeholders.ts';
 
 export const MAX_ENTRIES = 100;
@@ -26,6 +26,14 @@ export type Schema = {
   /** At most one of these fields may be present. */
   readonly exclusive?: readonly string[];
 };
+
+/** A schema is JSON, so it holds only a pattern's source. */
+const REGEXPS = new Map<string, RegExp>();
+
+function patternOf(regexp: RegExp): string {
+  REGEXPS.set(regexp.source, regexp);
+  return regexp.source;
+}
 
 const LOCAL: readonly PlaceholderKind[] = ['hostname', 'env', 'file', 'query'];
 const IN_ROUTE: readonly PlaceholderKind[] = [...LOCAL, 'call', 'counter'];
@@ -56,9 +64,9 @@ const mapOf = (description: string, propertyNames: Schema, additionalProperties:
   additionalProperties,
 });
 
-const NAME: Schema = { type: ['string'], pattern: '^[\\w.-]{1,63}$', expected: 'a name such as page-views' };
+const NAME: Schema = { type: ['string'], pattern: patternOf(/^[\w.-]{1,63}$/), expected: 'a name such as page-views' };
 const ROUTE_KEY: Schema = {
-  pattern: '^((GET|POST|PUT|PATCH|DELETE) )?(\\*|/[^\\s?#]*)$',
+  pattern: patternOf(/^((GET|POST|PUT|PATCH|DELETE) )?(\*|\/[^\s?#]*)$/),
   expected: 'a path such as /cart, POST /cart or "*", without a query',
 };
 
@@ -82,7 +90,7 @@ const responseFields = (placeholders: readonly PlaceholderKind[]): Record<string
   type: {
     description: 'The content type, such as application/json.',
     type: ['string'],
-    pattern: '^[\\w.+-]+/[\\w.+-]+(;[ -~]*)?$',
+    pattern: patternOf(/^[\w.+-]+\/[\w.+-]+(;[ -~]*)?$/),
     expected: 'a content type such as application/json',
   },
 });
@@ -91,7 +99,7 @@ const FALLIBLE: Record<string, Schema> = {
   timeout: {
     description: `How long to wait, including the DNS lookup. Default: ${DEFAULT_TIMEOUT}.`,
     type: ['string'],
-    pattern: '^\\d{1,5}(\\.\\d{1,3})?m?s$',
+    pattern: patternOf(/^\d{1,5}(\.\d{1,3})?m?s$/),
     expected: 'a duration such as 500ms or 2s',
   },
   failure: {
@@ -132,7 +140,7 @@ const COUNTER: Schema = {
     ...FALLIBLE,
   }),
   type: ['object', 'string'],
-  pattern: '^memory$',
+  pattern: patternOf(/^memory$/),
   exclusive: ['file', 'redis'],
 };
 
@@ -177,5 +185,5 @@ function typeOf(value: unknown): JsonType | undefined {
 export function fits({ type, pattern, minimum = 0, maximum = Infinity }: Schema, value: unknown): boolean {
   if (type?.some((each) => each === typeOf(value)) === false) return false;
   if (typeof value === 'number') return value >= minimum && value <= maximum;
-  return typeof value !== 'string' || pattern === undefined || new RegExp(pattern).test(value);
+  return typeof value !== 'string' || pattern === undefined || REGEXPS.get(pattern)?.test(value) === true;
 }
