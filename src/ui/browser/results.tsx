@@ -129,7 +129,7 @@ function Strip({ recent, canExplain }: { readonly recent: readonly RecentLoad[];
           key={load.load}
           type="button"
           style={isFailed(load) ? undefined : { background: `var(--app-${load.pod?.colour ?? 0})` }}
- data-failed={isFailed(load) || undefined}
+          data-failed={isFailed(load) || undefined}
           title={loadText(load)}
           aria-label={`Load ${load.load}: ${loadText(load)}`}
           aria-disabled={!canExplain}

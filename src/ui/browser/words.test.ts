@@ -18,7 +18,15 @@ const POD: AnsweringPod = {
 /** Loads of Every second. A digit is a revision's response, and `x` a refused connection. */
 function loadsOf(strip: string): RecentLoad[] {
   return [...strip].map((cell, i) => ({
-    ...{ load: i + 1, url: '', method: 'GET', by: 'repeat', startedAt: 0, at: 0, took: 22_000, request: '', page: '' },
+    load: i + 1,
+    url: '',
+    method: 'GET',
+    by: 'repeat',
+    startedAt: 0,
+    at: 0,
+    took: 22_000,
+    request: '',
+    page: '',
     ...(cell === 'x'
       ? { status: undefined, failure: { kind: 'failure', reason: 'refused' }, pod: undefined, label: '' }
       : { status: 200, failure: undefined, pod: { ...POD, revision: Number(cell) }, label: cell }),

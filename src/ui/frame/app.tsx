@@ -13,7 +13,7 @@ import { targetName } from '../../observe/model/target.ts';
 import css from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { CloseInspector } from '../widgets/panes/close-inspector.tsx';
-import { hasLanes, isStacked, PANELS, type Frame } from '../widgets/panes/frame.ts';
+import { hasLanes, isStacked, PANELS, replacesMap, type Frame } from '../widgets/panes/frame.ts';
 import { useFrame, useHasInspector, useLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { PanelBox } from '../widgets/panes/panel-box.tsx';
 import { FailureCard, Toast } from './notices.tsx';
@@ -46,13 +46,14 @@ export function App(): ReactNode {
   const isPhone = useIsPhone();
   const layout = useLayout();
   const tab = useScreen((screen) => screen.tab);
-  const showsPicture = !isPhone || tab === 'cluster';
+  const showsPicture = isPhone ? tab === 'cluster' : !replacesMap(frame);
   return (
     <div
       className={`${css.app} ${dragging ? css.dragging : ''}`}
       style={sizesOf(frame)}
       data-layout={isPhone ? 'phone' : layout}
       data-tab={isPhone ? tab : undefined}
+      data-browser-only={(!isPhone && !showsPicture) || undefined}
       data-shared-column={isStacked(frame) || undefined}
     >
       <Boundary part="The bar" area="bar">

@@ -11,6 +11,6 @@ export function showBrowser({ view }: Run): void {
 /** If the keyboard's focus was in the pane or on its edge, it goes to the button that opens the pane again. */
 export function closeBrowser({ view }: Run): void {
   if (document.activeElement?.closest('[data-panel="browser"]') instanceof Element)
-    document.querySelector<HTMLElement>('[data-browser-toggle]')?.focus();
+    requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-browser-toggle]')?.focus());
   view.getState().set({ browser: false });
 }

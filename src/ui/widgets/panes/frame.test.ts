@@ -6,6 +6,7 @@ import {
   isStacked,
   parseChoice,
   phoneFrameOf,
+  replacesMap,
   STRIP,
   withOpen,
   withSize,
@@ -55,6 +56,11 @@ describe('frameOf', () => {
     const frame = frameOf(PROJECTOR, { ...NO_CHOICE, alone: {} }, { ...EXPLORE, hasBrowser: true, hasInspector: true });
     expect(opened(frame)).toEqual(['browser', 'records']);
     expect(frame.inspector.taken).toBe(STRIP);
+  });
+
+  test("gives the browser the map's place where a lesson leaves no room for both", () => {
+    const widths = [48, 64].map((width) => frameOf({ width, height: 48 }, NO_CHOICE, { ...LESSON, hasBrowser: true }));
+    expect(widths.map(replacesMap)).toEqual([true, false]);
   });
 
   test('follows the settings that the first release stored', () => {

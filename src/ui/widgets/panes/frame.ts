@@ -65,6 +65,8 @@ export const TIMELINE = { line: 2.25, someLanes: 3.25, allLanes: 7.5 } as const;
 /** The tabs, 18 rows of the terminal, and its scroll bar. */
 const WORK_DOCK = 20.75;
 const MIN_PANE = 14;
+/** With less room, as beside a lesson on a tablet, the browser takes the map's place. */
+const MIN_MAP_AND_BROWSER = 39;
 /** The rows of charts that a timeline shows at first. */
 const CHARTS = { explore: 4, work: 3, phone: 3 } as const;
 /** A chart that a lesson or an example names is there to be read. */
@@ -93,12 +95,13 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   const { inspector, browser } = rightPanelsOf(
     hasInspector ? panel('inspector', Math.max(18.5, width / 4), 12, rest / 2) : ABSENT,
     scene.hasBrowser ? panel('browser', Math.max(19, rest * (alone ? 0.345 : 0.3)), 16, rest * 0.6) : undefined,
+    rest,
   );
   const isTall = isWork || isStacked({ inspector, browser });
   const dockWidth = isTall ? rest - inspector.taken - browser.taken : rest;
   // The picture keeps the larger part of any further height.
   const workHeight =
-    scene.hasTallPicture && side !== 'editor'
+    (scene.hasTallPicture || replacesMap({ browser })) && side !== 'editor'
       ? height * 0.28
       : Math.max(Math.min(WORK_DOCK, height / 2), height * 0.44);
   const dockHeight = isWork ? workHeight : Math.max(height / (needsHeight ? 3 : 5), 9 + (height - 45) * 0.4);
@@ -125,15 +128,18 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
 type RightPanels = Pick<Frame, 'inspector' | 'browser'>;
 
 /** The browser never collapses to a strip. An open inspector goes below it, because a third column would leave no room for the map. */
-function rightPanelsOf(inspector: PanelFrame, browser: PanelFrame | undefined): RightPanels {
+function rightPanelsOf(inspector: PanelFrame, browser: PanelFrame | undefined, width: number): RightPanels {
   if (browser === undefined) return { inspector, browser: ABSENT };
+  if (width < MIN_MAP_AND_BROWSER) return { inspector, browser: { ...browser, open: true, taken: 0 } };
   return {
     inspector: inspector.open ? { ...inspector, taken: 0 } : inspector,
     browser: { ...browser, open: true, taken: browser.size },
   };
 }
 
-export const isStacked = ({ inspector, browser }: RightPanels): boolean => inspector.open && browser.open;
+export const isStacked = ({ inspector, browser }: RightPanels): boolean => inspector.open && browser.taken > 0;
+
+export const replacesMap = ({ browser }: Pick<Frame, 'browser'>): boolean => browser.open && browser.taken === 0;
 
 /** From this width, a phone on its side has two columns. app.module.css has the same number. */
 const TWO_COLUMNS = 38;
