@@ -78,7 +78,7 @@ const HELP = `  kubectl create deployment my-app --image=nginx   run a web serve
   kubectl get pods -o wide                         see where each Pod runs
   fault power-off worker-1                         break something, and watch the map
   fault heal all                                   repair everything
-More: open URL, visit (send requests), helm, cloud, ssh, etcdctl, minikube, docker, git, curl
+More: open URL, visit URL, helm, cloud, ssh, etcdctl, minikube, docker, git, curl, jq
 `;
 
 /** Machines by name, from the program's arguments. */

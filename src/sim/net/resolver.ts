@@ -37,7 +37,7 @@ export function parseResolvConf(text: string): ResolverConfig {
 export function addressInHosts(hosts: string, name: string): string | undefined {
   for (const line of hosts.split('\n')) {
     const [ip, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
-    if (names.includes(name)) return ip;
+    if (names.some((listed) => listed.toLowerCase() === name.toLowerCase())) return ip;
   }
   return undefined;
 }

@@ -31,6 +31,8 @@ export interface Loaded extends Content {
 const INVALID_URL = `This browser opens only valid http and https addresses of up to ${MAX_URL_LENGTH} characters.`;
 const TEXT_TYPE = /^text\/|[/+](?:json|xml|yaml|javascript)$/;
 
+export const statusLine = (status: number): string => `${status} ${statusText(status)}`.trim();
+
 export async function loadPage(client: Client, entry: PageRequest | string, cause: string): Promise<Loaded> {
   const { env } = client.task;
   if (typeof entry === 'string')
@@ -56,7 +58,11 @@ async function contentOf(client: Client, address: Address, response: HttpRespons
     return { result: { kind: 'login', status, realm: /realm="([^"]{0,200})/i.exec(challenge)?.[1] ?? '' } };
   const note = headers[NOTE_HEADER];
   if (status >= 400 && (body === '' || note !== undefined)) {
-    const text = `${status} ${statusText(status)}\n\n${note ?? 'The server sent an empty response'}.`;
+    const reason =
+      note === undefined
+        ? 'The server sent an empty response'
+        : `This browser reaches only the simulated internet: ${note}`;
+    const text = `${statusLine(status)}\n\n${reason}.`;
     return { result: { kind: 'text', status, text } };
   }
   const type = declaredType(response) ?? sniffType(body);

@@ -1,13 +1,19 @@
-import { statusText } from '../../../lib/http-text.ts';
 import type { FailureResult, LoadEndNote, LoadFailure } from '../../../sim/browser-notes.ts';
 import { MILLISECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import type { Laptop } from '../laptop.ts';
 import { formatAddress, parseTyped } from './address.ts';
+import { statusLine } from './load-page.ts';
 import { failureText } from './subresources.ts';
 
 const MAX_PRINTED_LINES = 20;
 const MAX_PRINTED_WIDTH = 300;
+
+const CERTIFICATE_PROBLEMS = {
+  authority: 'comes from an unknown authority',
+  name: 'is for another host name',
+  date: "has expired or isn't valid yet",
+};
 
 /** The server has responded, and only the browser can't go on. */
 const AFTER_RESPONSE: readonly LoadFailure[] = ['too-large', 'too-many-redirects', 'unsupported-type'];
@@ -50,15 +56,16 @@ export const open =
 function explain(result: FailureResult): string {
   const { certificate, detail } = result;
   if (certificate !== undefined)
-    return `untrusted certificate of "${certificate.subject}" (wrong ${certificate.problem}). Continue in the browser, or use curl -k.`;
+    return `the certificate of "${certificate.subject}" ${CERTIFICATE_PROBLEMS[certificate.problem]}. Continue in the browser, or use curl -k.`;
   const text = failureText(result);
   return detail === undefined || detail === text ? text : `${text}\n${detail}`;
 }
 
 function report(task: Task, { url, took, result }: LoadEndNote): string {
   if (result.kind === 'failure') return '';
-  const head = `${result.status} ${statusText(result.status)} from ${url} in ${Math.round(took / MILLISECOND)} ms`;
-  if (result.kind === 'login') return `${head}\nSign in in the browser, or put USER:PASSWORD@ before the host.\n`;
+  const head = `${statusLine(result.status)} from ${url} in ${Math.round(took / MILLISECOND)} ms`;
+  if (result.kind === 'login')
+    return `${head}\nEnter a password in the browser, or put USER:PASSWORD@ before the host.\n`;
   const text = result.text.replace(/[^\P{Cc}\n\t]/gu, '').trimEnd();
   const lines = text === '' ? [] : text.split('\n');
   const isOnScreen = task.tty && task.stdout === task.ancestor.stdout;

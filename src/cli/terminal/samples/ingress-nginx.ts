@@ -29,7 +29,7 @@ subjects:
 
 /**
  * The objects of ingress-nginx's deploy/static/provider/{baremetal,cloud}/deploy.yaml, without its admission webhook. `machine`: the
- * controller runs there and gets its ports 80 and 443, as in minikube.
+ * controller runs there and gets its ports 80 and 443, and its class is the default, as in minikube.
  */
 export function ingressNginxYaml(provider: 'baremetal' | 'cloud', machine?: string): string {
   const isCloud = provider === 'cloud';
@@ -152,6 +152,7 @@ ${machine === undefined ? '' : '          hostPort: 443\n'}        lifecycle:
             type: RuntimeDefault
 `,
     head('networking.k8s.io/v1', 'IngressClass', 'nginx'),
+    machine === undefined ? '' : '  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"\n',
     'spec:\n  controller: k8s.io/ingress-nginx\n',
   ].join('');
 }
