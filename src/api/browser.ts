@@ -1,6 +1,5 @@
-// The laptop's browser: what a user can do with it, and how it words a failure. `sim/browser-notes.ts` has what it reports.
+// The laptop's browser: what a user can do with it. `sim/browser-notes.ts` has what it reports.
 import { isObject } from '../lib/json.ts';
-import type { LoadFailure } from '../sim/browser-notes.ts';
 
 /** Each of these is one input of the run. Recordings store them, so their fields can't change. */
 export type BrowserInput =
@@ -53,17 +52,3 @@ function parseSubmission({ action, method, fields }: Readonly<Record<string, unk
 
 const isField = (field: unknown): field is [string, string] =>
   Array.isArray(field) && field.length === 2 && field.every((part) => typeof part === 'string');
-
-/** The codes are Chromium's, so students can search for them. Kubarium's own limits have none. */
-export const FAILURE_CODES: Readonly<Partial<Record<LoadFailure, string>>> = {
-  'invalid-url': 'ERR_INVALID_URL',
-  'unknown-name': 'ERR_NAME_NOT_RESOLVED',
-  'dns-timeout': 'DNS_PROBE_FINISHED_NO_INTERNET',
-  refused: 'ERR_CONNECTION_REFUSED',
-  unreachable: 'ERR_ADDRESS_UNREACHABLE',
-  'connect-timeout': 'ERR_CONNECTION_TIMED_OUT',
-  'response-timeout': 'ERR_TIMED_OUT',
-  reset: 'ERR_CONNECTION_RESET',
-  tls: 'ERR_SSL_PROTOCOL_ERROR',
-  'too-many-redirects': 'ERR_TOO_MANY_REDIRECTS',
-};

@@ -87,6 +87,20 @@ export type LoadFailure =
   | 'too-large'
   | 'unsupported-type';
 
+/** The codes are Chromium's, so students can search for them. Kubarium's own limits have none. */
+export const FAILURE_CODES: Readonly<Partial<Record<LoadFailure, string>>> = {
+  'invalid-url': 'ERR_INVALID_URL',
+  'unknown-name': 'ERR_NAME_NOT_RESOLVED',
+  'dns-timeout': 'DNS_PROBE_FINISHED_NO_INTERNET',
+  refused: 'ERR_CONNECTION_REFUSED',
+  unreachable: 'ERR_ADDRESS_UNREACHABLE',
+  'connect-timeout': 'ERR_CONNECTION_TIMED_OUT',
+  'response-timeout': 'ERR_TIMED_OUT',
+  reset: 'ERR_CONNECTION_RESET',
+  tls: 'ERR_SSL_PROTOCOL_ERROR',
+  'too-many-redirects': 'ERR_TOO_MANY_REDIRECTS',
+};
+
 export interface UntrustedCertificate {
   readonly problem: 'authority' | 'name' | 'date';
   readonly subject: string;

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { parseBrowserInput } from '../../../api/browser.ts';
+import { tls } from '../../../cluster/tls.ts';
 import { textToBase64 } from '../../../lib/base64.ts';
 import { DAY } from '../../../lib/time.ts';
 import { testAuthority } from '../../../lib/x509/authority.testing.ts';
@@ -191,7 +192,7 @@ describe('the browser', () => {
 
   it('shows an untrusted certificate, and remembers the exception for that host and certificate', async () => {
     const selfSigned = (name: string) => ({ certificate: testAuthority(name).text, key: testAuthority(name).key });
-    const laptop = new Laptop({ '/': OK }, selfSigned('First'));
+    const laptop = new Laptop({ '/': OK }, selfSigned('First'), tls);
     expect(await laptop.open('https://shop.test')).toEqual({
       kind: 'failure',
       reason: 'certificate',
@@ -213,7 +214,7 @@ describe('the browser', () => {
   });
 
   it("checks a public certificate's name and dates", async () => {
-    const laptop = new Laptop({ '/': OK }, publicCertificate(['shop.test'], EPOCH));
+    const laptop = new Laptop({ '/': OK }, publicCertificate(['shop.test'], EPOCH), tls);
     expect(await laptop.open('https://shop.test')).toMatchObject({ text: 'ok' });
     expect(await laptop.open('https://other.test')).toMatchObject({
       certificate: { problem: 'name', names: ['shop.test'] },
@@ -228,7 +229,7 @@ describe('cookies', () => {
     const headers = { 'Set-Cookie': lines.join(', ') };
     const removal = { 'set-cookie': 'a=; Path=/; Max-Age=0' };
     const site = { '/app/set': { headers }, '/remove': { headers: removal } };
-    const laptop = new Laptop(site, publicCertificate(['shop.test'], EPOCH));
+    const laptop = new Laptop(site, publicCertificate(['shop.test'], EPOCH), tls);
     await laptop.open('shop.test/app/set');
     const sentTo = async (url: string): Promise<string | undefined> => {
       await laptop.open(url);

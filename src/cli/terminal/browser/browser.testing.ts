@@ -1,10 +1,10 @@
 import type { BrowserInput } from '../../../api/browser.ts';
-import { tls } from '../../../cluster/tls.ts';
 import { must } from '../../../lib/assert.ts';
 import type { LoadEndNote } from '../../../sim/browser-notes.ts';
 import { MILLISECOND, SECOND, type Credentials, type Micros, type Program } from '../../../sim/env.ts';
 import type { Exchange, HttpRequest } from '../../../sim/net/http.ts';
 import { serveHttp } from '../../../sim/net/http-server.ts';
+import type { Tls } from '../../../sim/session.ts';
 import { createSim, type Sim } from '../../../sim/testing.ts';
 import type { TerminalInput, TerminalOutput } from '../messages.ts';
 import { terminal } from '../terminal.ts';
@@ -28,7 +28,7 @@ export class Laptop {
   readonly requests: HttpRequest[] = [];
 
   /** `site` has the replies by path. Other paths give an empty 404. */
-  constructor(site: Record<string, Reply | ((request: HttpRequest) => Reply)>, credentials?: Credentials) {
+  constructor(site: Record<string, Reply | ((request: HttpRequest) => Reply)>, credentials?: Credentials, tls?: Tls) {
     const server: Program = (env) => {
       const handle = ({ request, respond }: Exchange): void => {
         this.requests.push(request);

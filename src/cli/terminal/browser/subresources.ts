@@ -1,7 +1,6 @@
-import { FAILURE_CODES } from '../../../api/browser.ts';
 import { LimitError, limitText } from '../../../lib/limits.ts';
 import { formatUrl } from '../../../lib/url.ts';
-import type { FailureResult, PageResult } from '../../../sim/browser-notes.ts';
+import { FAILURE_CODES, type FailureResult, type PageResult } from '../../../sim/browser-notes.ts';
 import { resolve, type Address } from './address.ts';
 import type { Client, Fetched } from './client.ts';
 import { dataUri, declaredType, readable, sniffType } from './content-type.ts';
