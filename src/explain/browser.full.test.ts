@@ -190,7 +190,7 @@ describe('a failed load', () => {
     });
     expect(why(await load('https://web.example'))).toMatchObject({
       says: expect.stringContaining('502'),
-      origin: { command: patch(81) },
+      details: expect.arrayContaining([expect.stringMatching(/listening on .*:81/), 'The Pod listens on port 80.']),
     });
     await run.type(patch(80));
     await wait(15);
