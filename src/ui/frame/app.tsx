@@ -53,8 +53,7 @@ export function App(): ReactNode {
       style={sizesOf(frame)}
       data-layout={isPhone ? 'phone' : layout}
       data-tab={isPhone ? tab : undefined}
-      data-browser-only={(!isPhone && !showsPicture) || undefined}
-      data-shared-column={isStacked(frame) || undefined}
+      data-browser={isPhone ? undefined : browserPlaceOf(frame)}
     >
       <Boundary part="The bar" area="bar">
         <Bar />
@@ -111,6 +110,12 @@ export function App(): ReactNode {
 /** `--dock-size` and so on, for the grid and for panels that align with it. */
 function sizesOf(frame: Frame): CSSProperties {
   return Object.fromEntries(PANELS.map((panel) => [`--${panel}-size`, `${frame[panel].taken}rem`]));
+}
+
+function browserPlaceOf(frame: Frame): string | undefined {
+  if (replacesMap(frame)) return 'map';
+  if (isStacked(frame)) return 'above-inspector';
+  return frame.browser.isAboveDock ? 'above-dock' : undefined;
 }
 
 /** Tells screen readers what changes on the map. */

@@ -63,6 +63,13 @@ describe('frameOf', () => {
     expect(widths.map(replacesMap)).toEqual([true, false]);
   });
 
+  test('takes no width from the editor for the browser', () => {
+    const editing: Scene = { ...LESSON, side: 'editor' };
+    const { browser, editor } = frameOf(PROJECTOR, NO_CHOICE, { ...editing, hasBrowser: true });
+    expect(browser.isAboveDock).toBe(true);
+    expect(editor).toEqual(frameOf(PROJECTOR, NO_CHOICE, editing).editor);
+  });
+
   test('follows the settings that the first release stored', () => {
     const stored =
       '{"sizes":{"palette":12,"inspector":25,"timeline":3.25,"dock":15,"records":30},"open":{"palette":false,"inspector":true}}';

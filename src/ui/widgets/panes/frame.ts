@@ -54,6 +54,8 @@ export interface PanelFrame {
   readonly taken: number;
   readonly least: number;
   readonly most: number;
+  /** In Work, the browser leaves the dock its full width when the editor or a narrow terminal needs it. */
+  readonly isAboveDock?: boolean;
 }
 
 export type Frame = Readonly<Record<Panel, PanelFrame>>;
@@ -65,6 +67,7 @@ export const TIMELINE = { line: 2.25, someLanes: 3.25, allLanes: 7.5 } as const;
 /** The tabs, 18 rows of the terminal, and its scroll bar. */
 const WORK_DOCK = 20.75;
 const MIN_PANE = 14;
+const MIN_TERMINAL = 34;
 /** With less room, as beside a lesson on a tablet, the browser takes the map's place. */
 const MIN_MAP_AND_BROWSER = 39;
 /** The rows of charts that a timeline shows at first. */
@@ -97,7 +100,9 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
     scene.hasBrowser ? panel('browser', Math.max(19, rest * (alone ? 0.345 : 0.3)), 16, rest * 0.6) : undefined,
     rest,
   );
-  const isTall = isWork || isStacked({ inspector, browser });
+  const needsWidth = side !== undefined || rest - browser.taken < MIN_TERMINAL;
+  const isAboveDock = isWork && needsWidth && browser.taken > 0 && !inspector.open;
+  const isTall = (isWork && !isAboveDock) || isStacked({ inspector, browser });
   const dockWidth = isTall ? rest - inspector.taken - browser.taken : rest;
   // The picture keeps the larger part of any further height.
   const workHeight =
@@ -112,7 +117,7 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   return {
     lesson,
     inspector,
-    browser,
+    browser: { ...browser, isAboveDock },
     timeline: charts > 0 ? withCharts : panel('timeline', TIMELINE.line, TIMELINE.line, height / 4),
     dock:
       charts > 0
