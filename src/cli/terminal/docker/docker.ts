@@ -21,7 +21,7 @@ Containers run on the machines of the cluster: kubectl run web --image=NAME
 type Verb = (task: Task, given: Arguments) => Promise<number>;
 
 /** Pushes an image that a short YAML file describes. */
-async function pushFile(task: Task, file: string): Promise<number> {
+async function pushFile(task: Task, file: string, isQuiet: boolean): Promise<number> {
   const fail = async (text: string): Promise<number> => {
     await task.printError(`docker: ${file}: ${text}\n`);
     return 1;
@@ -34,22 +34,24 @@ async function pushFile(task: Task, file: string): Promise<number> {
     return fail(error.message);
   }
   if (!isObject(image)) return fail('the file must have fields such as image and ports');
-  return pushed(task, String(image['image'] ?? ''), image, file);
+  return pushed(task, String(image['image'] ?? ''), image, isQuiet, file);
 }
 
-async function pushed(task: Task, name: string, content: object, file?: string): Promise<number> {
+async function pushed(task: Task, name: string, content: object, isQuiet: boolean, file?: string): Promise<number> {
   const [, repository = '', tag = 'latest'] = /^(.*?)(?::([\w.-]+))?$/.exec(name) ?? [];
   const digest = await upload(task, content, `/v2/${repository || '-'}/manifests/${tag}`, file);
   if (digest === undefined) return 1;
+  if (isQuiet) return say(task, `${name}\n`);
   await task.print(`The push refers to repository [${repository}]\n${tag}: digest: ${digest}\n`);
   return 0;
 }
 
-async function push(task: Task, { operands }: Arguments): Promise<number> {
+async function push(task: Task, { operands, options }: Arguments): Promise<number> {
+  const isQuiet = options.has('quiet');
   const [given = ''] = operands;
   if (given === '') return say(task, USAGE, 1);
   if (/\.ya?ml$/.test(given) || task.fs.kind(task.path(given)) === 'file') {
-    if (task.fs.kind(task.path(given)) === 'file') return pushFile(task, given);
+    if (task.fs.kind(task.path(given)) === 'file') return pushFile(task, given, isQuiet);
     return say(task, `docker: ${given}: no such file\n`, 1);
   }
   const name = fullName(given);
@@ -63,7 +65,7 @@ async function push(task: Task, { operands }: Arguments): Promise<number> {
       `The push refers to repository [${repository}]\ndenied: requested access to the resource is denied\n`,
       1,
     );
-  return pushed(task, name, image.content);
+  return pushed(task, name, image.content, isQuiet);
 }
 
 async function pull(task: Task, { operands }: Arguments): Promise<number> {

@@ -22,7 +22,7 @@ const OPTIONS: Readonly<
   images: { known: 'quiet|q all|a', ignored: 'digests no-trunc tree filter|f= format=' },
   ps: { known: 'quiet|q all|a filter|f= last|n= latest|l no-trunc', ignored: 'format= size|s' },
   pull: { known: 'platform=', ignored: 'quiet|q disable-content-trust', refused: 'all-tags|a' },
-  push: { known: 'platform=', ignored: 'all-tags|a quiet|q disable-content-trust' },
+  push: { known: 'platform= quiet|q', ignored: 'all-tags|a disable-content-trust' },
   rmi: { known: 'force|f no-prune platform=' },
   tag: { known: '' },
   version: { known: '', ignored: 'format|f=' },
