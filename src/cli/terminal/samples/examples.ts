@@ -7,8 +7,8 @@ import {
   deployment,
   NGINX,
   service,
-  shop,
   slowLifecycle,
+  SPREAD,
 } from './manifest-parts.ts';
 
 const PHP = `      # Each request costs this program 35 ms of CPU.
@@ -53,6 +53,9 @@ spec:
 
 /** nginx starts and ends in milliseconds. The delays give a class the time to see both. */
 const SLOW_NGINX = NGINX + slowLifecycle('/');
+
+const shop = (replicas: number, container: string): string =>
+  deployment('shop', replicas, container, SPREAD) + service('shop', 'LoadBalancer');
 
 const version = (name: string, replicas: number): string => `${deployment(
   `shop-${name}`,

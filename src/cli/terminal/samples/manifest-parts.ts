@@ -73,7 +73,7 @@ export const BUSY_PROBE = `        # The pod is not Ready while the file /tmp/bu
           failureThreshold: 1
 `;
 
-const SPREAD = `      # The scheduler puts the same number of pods on each machine, if it can.
+export const SPREAD = `      # The scheduler puts the same number of pods on each machine, if it can.
       topologySpreadConstraints:
       - maxSkew: 1
         topologyKey: kubernetes.io/hostname
@@ -82,9 +82,6 @@ const SPREAD = `      # The scheduler puts the same number of pods on each machi
           matchLabels:
             app: shop
 `;
-
-export const shop = (replicas: number, container: string, spec = ''): string =>
-  deployment('shop', replicas, container, SPREAD, { spec }) + service('shop', 'LoadBalancer');
 
 const route = (name: string): string => `  - host: ${name}.example
     http:

@@ -3,10 +3,10 @@
 const indented = (text: string): string => text.replace(/^/gm, '      ');
 
 /** Its sizes follow the pane, so the page needs no scrolling in any layout. */
-const styleOf = (colour: string): string => `body { margin: 0; font: min(5.2vw, 6vh)/1.2 sans-serif; }
-h1 { margin: 0; padding: 5vh 5vw; font-size: 2.1em; color: white; background: ${colour}; }
+const styleOf = (colour: string): string => `body { margin: 0; font: min(5vw, 6vh)/1.2 sans-serif; }
+h1 { margin: 0; padding: 5vh 5vw; font-size: 2.2em; color: white; background: ${colour}; }
 p, form { margin: 3.5vh 5vw; overflow-wrap: anywhere; }
-b { display: block; font-size: 1.25em; }
+b { display: block; font-size: 1.15em; }
 small { font-size: 0.8em; }`;
 
 const PRODUCT_STYLE = `form { display: flex; gap: 3vw; text-align: center; }
@@ -21,7 +21,9 @@ const PRODUCTS = `<form method="post" action="/buy">
 </form>`;
 
 /** The whole page turns dark, so it differs from 1.0 in brightness as well as in hue. */
-const NEW_LOOK = `body { color: white; background: #6a3d9a; }
+const NEW_LOOK = `${styleOf('#40237a')}
+${PRODUCT_STYLE}
+body { color: white; background: #6340a6; }
 h1 { color: #ffe14d; }
 form div { color: black; background: #ffe14d; border-radius: 1.2em; }`;
 
@@ -43,7 +45,7 @@ routes:
   /healthz: ok
   POST /buy:
     increment: basket
-    redirect: /?note=\${query:item}+is+in+\${hostname}.
+    redirect: /?note=\${query:item}+added+by+\${hostname}.
   /:
     html: |
       <!doctype html>
@@ -51,7 +53,7 @@ routes:
       ${heading(version)}
 ${indented(PRODUCTS)}
       ${CAME_FROM}
-      <p><small>Basket: \${counter:basket}. \${query:note:-Each Pod keeps its own.}</small></p>
+      <p><small>Basket: \${counter:basket}. \${query:note:-}</small></p>
       <style>
 ${indented(style)}
       </style>
@@ -125,6 +127,6 @@ export const imageFiles: Readonly<Record<string, string>> = {
   'storefront/images/payments-1.0.yaml': PAYMENTS,
   'storefront/images/shop-1.0.yaml': standalone('1.0', 'The first version of the shop.', BLUE),
   'storefront/images/shop-1.1.yaml': WITH_CHECKOUT,
-  'storefront/images/shop-2.0.yaml': standalone('2.0', 'Version 2.0 has a new look.', `${BLUE}\n${NEW_LOOK}`),
+  'storefront/images/shop-2.0.yaml': standalone('2.0', 'Version 2.0 has a new look.', NEW_LOOK),
   'storefront/images/shop-3.0.yaml': BROKEN,
 };

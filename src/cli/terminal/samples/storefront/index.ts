@@ -5,8 +5,8 @@ import {
   CANARY_GATEWAY,
   deployment,
   service,
-  shop,
   slowLifecycle,
+  SPREAD,
 } from '../manifest-parts.ts';
 import { imageFiles } from './images.ts';
 
@@ -34,6 +34,17 @@ const ONE_AT_A_TIME = `  # A rollout replaces one Pod at a time, and waits two s
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
 `;
 
+const SHORT_DEADLINE = `  # A rollout without progress is reported as failed after this time. The default is ten minutes.
+  progressDeadlineSeconds: 20
+`;
+
+const SPREAD_BY_REVISION = `${SPREAD}        # Old Pods don't count, so the spread is still even after a rollout.
+        matchLabelKeys: [pod-template-hash]
+`;
+
+const shop = (replicas: number, containers: string, spec = ''): string =>
+  deployment('shop', replicas, containers, SPREAD_BY_REVISION, { spec }) + service('shop', 'LoadBalancer');
+
 function track(major: number, replicas: number): string {
   const name = `shop-v${major}`;
   const options = { labels: ['app: shop', `version: v${major}`] };
@@ -57,7 +68,7 @@ export const storefrontFiles: Readonly<Record<string, string>> = {
   'storefront/self-healing.yaml': `# A Deployment keeps three Pods, whatever happens to them.\n${shop(3, SLOW_SHOP)}`,
 
   'storefront/rolling-update.yaml': `# A new image replaces the Pods a few at a time. Most old Pods stay until new ones are Ready.
-${shop(4, SLOW_SHOP)}`,
+${shop(4, SLOW_SHOP, SHORT_DEADLINE)}`,
 
   'storefront/readiness.yaml': `# A Service sends traffic to the Pods that match its selector and are Ready.
 ${shop(3, SHOP + BUSY_PROBE)}`,
