@@ -40,10 +40,10 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
 
   await page.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
   await page.getByRole('button', { name: 'Set an image' }).press('Enter');
-  await page.getByRole('textbox', { name: 'image of nginx' }).fill('nginx:typo; fault power-off cp-1');
+  await page.getByRole('textbox', { name: 'image of shop' }).fill('nginx:typo; fault power-off cp-1');
   await page.keyboard.press('Enter');
   await passTimeUntil(terminal.filter({ hasText: 'image updated' }));
-  await expect(terminal).toContainText(`kubectl set image deployment/shop 'nginx=nginx:typo; fault power-off cp-1'`);
+  await expect(terminal).toContainText(`kubectl set image deployment/shop 'shop=nginx:typo; fault power-off cp-1'`);
 
   const worker = page.locator('[data-target="machine:worker-2"]');
   await worker.press('Enter');

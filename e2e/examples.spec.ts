@@ -15,6 +15,8 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(closeAllPages);
 
+const shopPage = () => page.getByRole('complementary', { name: 'browser' }).frameLocator('iframe');
+
 async function open(name: string, controlPlanes = 1) {
   const previous = await page.$('[aria-label="example"]');
   await page.goto(`./#example=${name}&controlPlanes=${controlPlanes}&placement=in-thread`);
@@ -88,18 +90,19 @@ test('self-healing: a deleted pod gets a replacement', async () => {
 
 test('rolling update: a broken image stops halfway, and the undo repairs it @sweep', async () => {
   const { row, pods, step, card, story, picture } = await open('rolling-update');
-  await step('Roll out nginx:1.28', 4);
+  await step('Roll out 2.0', 4);
   await expect(row('Deployment shop')).toContainText('updating');
   await passTime(page, 45);
-  await step('Roll out a broken image', 20);
+  await expect(shopPage().getByRole('heading')).toHaveText('The Shop 2.0');
+  await step('Roll out the broken 3.0', 30);
   await expect(row('Deployment shop')).toContainText('rollout stuck');
-  await expect(pods('pull')).toHaveCount(2);
+  await expect(pods('unready')).toHaveCount(2);
   await expect(pods('running')).toHaveCount(3);
   await expect(card('visitors')).toContainText(' 0 failed');
-  await expect(story).toContainText('nginx:typo');
+  await expect(story).toContainText('shop:3.0');
   await picture();
   await step('Undo it', 20);
-  await expect(row('Deployment shop')).toContainText('nginx:1.28 ReplicaSet, revision 4 · 4 of 4 Ready');
+  await expect(row('Deployment shop')).toContainText('shop:2.0 ReplicaSet, revision 4 · 4 of 4 Ready');
 });
 
 test('readiness: a busy pod and a wrong selector leave the Service @sweep', async () => {
@@ -202,6 +205,7 @@ test('DNS and NetworkPolicy: a policy is a barrier for one caller @sweep', async
 
 test('Ingress: each site reaches its pods through one load balancer @sweep', async () => {
   const { row, card, step, picture } = await open('ingress');
+  await expect(shopPage().getByRole('heading')).toHaveText('The Shop 1.0');
   await expect(card('balancer')).toContainText('203.0.113.');
   await expect(card('ingress')).toContainText('shop.example → shop blog.example → blog');
   const landed = await page
@@ -218,6 +222,18 @@ test('Ingress: each site reaches its pods through one load balancer @sweep', asy
   await expect(card('visitors').filter({ hasText: 'blog.example' })).toContainText('error 503');
   await expect(card('visitors').filter({ hasText: 'shop.example' })).toContainText(' 0 failed');
   await picture();
+});
+
+test('checkout: the shop calls Redis and payments, and apologizes without payments @sweep', async () => {
+  const { row, step, press, picture } = await open('checkout');
+  await expect(row('Deployment shop').locator('[data-call="open"]')).toHaveText(['calls payments', 'calls redis']);
+  await press(shopPage().getByRole('button', { name: 'Buy' }).first(), 3);
+  await expect(shopPage().getByText('Basket: 1')).toBeVisible();
+  await step('Stop payments', 8);
+  await expect(shopPage().getByText("Sorry, we can't take payments right now.")).toBeVisible();
+  await picture();
+  await step('Start it', 20);
+  await expect(shopPage().getByText('Payment approved by payments-')).toBeVisible();
 });
 
 test('autoscaling: a rush of visitors adds pods, and they go again @sweep', async () => {

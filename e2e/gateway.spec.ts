@@ -30,6 +30,9 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
 
   await steps.getByRole('button', { name: 'Break shop-v2' }).click();
   const later = async () => (await passTime(page, 10), share('shop-v2').textContent());
+  await expect.poll(later).toContain('got 10 of 100 · 10 failed');
+  await expect(card('visitors')).toContainText('error 500');
+  await new LessonPage(page).type('kubectl scale deployment/shop-v2 --replicas=0', false);
   await expect.poll(later).toContain('got 0 of 100 · 10 failed');
   await expect(story).toContainText('Service shop-v2 has no ready endpoints');
   await page.setViewportSize({ width: 1920, height: 1080 });

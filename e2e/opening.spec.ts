@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
+import type { Recording } from '../src/sim/session.ts';
 import { boxOf, choose } from './cluster-page.ts';
-import { pauseRun } from './session.ts';
+import { pauseRun, recordingOf } from './session.ts';
 import { visibleWords } from './visible-words.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -12,14 +13,21 @@ const MAX_GZIP_BYTES = 1_755_000;
 
 test('an address without parameters opens a shop with visitors and one invitation @quick', async ({ page }) => {
   const requested = new Set<string>();
-  page
-    .context()
-    .on('request', (request) => requested.add(new URL(request.url()).pathname.replace(/\/$/, '/index.html')));
+  /** The run at the moment when the page first asked for the browser's code. The count ends there. */
+  let beforeBrowser: Promise<Recording> | undefined;
+  page.context().on('request', (request) => {
+    const path = new URL(request.url()).pathname.replace(/\/$/, '/index.html');
+    if (/^\/assets\/browser-.{8}\.js$/.test(path)) beforeBrowser ??= recordingOf(page);
+    if (beforeBrowser === undefined) requested.add(path);
+  });
   await page.goto('./');
   const line = page.getByRole('region', { name: 'story' }).getByRole('region', { name: 'example' });
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByRole('group', { name: 'requests' })).toHaveText('100% served');
+  const shop = page.getByRole('complementary', { name: 'browser' }).frameLocator('iframe');
+  await expect(shop.getByRole('heading')).toHaveText('The Shop 1.0');
+  expect(JSON.stringify((await beforeBrowser)?.inputs)).toContain('visit http://');
   const bytes = [...requested].reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
   console.log(`Until the shop is serving: ${requested.size} requests, ${bytes} bytes with gzip`);
   expect(requested.size).toBeLessThanOrEqual(MAX_REQUESTS);
@@ -29,10 +37,10 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await expect(log.getByRole('row').filter({ hasNotText: 'shop' })).toHaveCount(0);
   const words = await visibleWords(page);
   expect(words).toEqual(expect.arrayContaining(['Kubarium', 'worker-2.', 'service/shop', 'available']));
-  expect(words.length, words.join(' ')).toBeLessThanOrEqual(170);
+  expect(words.length, words.join(' ')).toBeLessThanOrEqual(182);
   expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(400);
   const controls = page.locator(
-    ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *)',
+    ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *, [aria-label=browser] *)',
   );
   expect(await controls.count()).toBeLessThanOrEqual(30);
   await pauseRun(page);
@@ -43,7 +51,7 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await page.keyboard.press('Escape');
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
   await page.getByRole('button', { name: 'Examples', exact: true }).click();
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(15);
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(16);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await choose(page, 'Empty cluster');

@@ -50,6 +50,7 @@ async function outage(studio) {
 
 async function causes(studio) {
   await studio.open('example=opening');
+  await studio.press('Close the browser');
   await studio.type(
     'for n in cp-1 cp-2 cp-3 worker-1 worker-2 worker-3; do echo nameserver 127.0.0.53 | ssh $n sudo tee /etc/resolv.conf; done',
   );
@@ -101,6 +102,7 @@ async function tools(studio) {
   };
   await studio.open(`example=self-healing&${SMALL}`);
   await studio.press('Close this line');
+  await studio.press('Close the browser');
   await studio.type('kubectl create deployment search --image=quay.io/keycloak/keycloak');
   await studio.pass(40);
   await page.locator('[data-pods][data-key*="/search-"]').click();
@@ -234,6 +236,7 @@ async function drill(studio) {
 
 async function inside(studio) {
   await studio.open('example=opening');
+  await studio.press('Close the browser');
   await studio.press('Inside', 'tab');
   await studio.press('Scheduler', 'tab');
   await studio.pass(40);
@@ -258,6 +261,7 @@ async function helm(studio) {
   const { page } = studio;
   await studio.open(`example=self-healing&${SMALL}`);
   await studio.press('Close this line');
+  await studio.press('Close the browser');
   await studio.press('Work', 'tab');
   await studio.type(
     'visit stop all; kubectl delete deployment,service shop; helm create blog; helm install blog ./blog',
@@ -292,6 +296,7 @@ async function builder(studio) {
 
 async function upgrade(studio) {
   await studio.open('example=opening&version=1.35');
+  await studio.press('Close the browser');
   for (const command of [
     'sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list',
     'apt-get update',

@@ -45,7 +45,7 @@ function inOneThread(open: Page['open']): Page['open'] {
   return (options, ...rest) => open({ ...options, placement: 'in-thread' }, ...rest);
 }
 
-async function open(page: Page, { source, view }: Embedded): Promise<void> {
+async function open(page: Page, { source, view, browser }: Embedded): Promise<void> {
   if (source.kind === 'lesson')
     return (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
   const chosen = view === 'apps' ? 'apps' : view === 'map' ? 'machines' : undefined;
@@ -53,6 +53,8 @@ async function open(page: Page, { source, view }: Embedded): Promise<void> {
     return openExample(page, optionsFromUrl(location.hash, false), {
       ...source.example,
       mode: chosen ?? source.example.mode,
+      // Existing slides have no room for it.
+      opensBrowser: browser === true,
     });
   const { recording } = source;
   const mode = chosen ?? parseView(recording.view).mode ?? 'machines';

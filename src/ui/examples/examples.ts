@@ -21,6 +21,15 @@ export interface Step {
   readonly commands: (scene: Scene) => readonly string[];
 }
 
+export interface Visits extends Pick<Visit, 'timeout' | 'retries'> {
+  /** The Service, Ingress or HTTPRoute that gets visitors. */
+  readonly key: string;
+  /** Milliseconds between requests. */
+  readonly every: number;
+  /** The pages that they ask for, relative to the address. By default, only the address itself. */
+  readonly paths?: readonly string[];
+}
+
 /** A demonstration that one click sets up. */
 export interface Example {
   /** `#example=NAME` opens it. */
@@ -28,12 +37,15 @@ export interface Example {
   readonly title: string;
   readonly shows: string;
   readonly mode: Mode;
+  /** The storefront's images that the set-up pushes, by the name of their file. */
+  readonly images?: readonly string[];
   /** Manifests on the laptop. */
   readonly files: readonly string[];
   /** The set-up ends when so many pods of the namespace default are Ready. */
   readonly pods: number;
-  /** The key of the Service, Ingress or HTTPRoute that gets visitors, and the milliseconds between them. */
-  readonly visits?: { readonly key: string; readonly every: number } & Pick<Visit, 'timeout' | 'retries'>;
+  readonly visits?: Visits;
+  /** The browser opens the visitors' first address, with Every second. */
+  readonly opensBrowser?: boolean;
   /** The example opens with the charts that these words choose (`choiceOf`). */
   readonly charts?: string;
   readonly steps: readonly Step[];
@@ -61,22 +73,45 @@ const weights = (...values: number[]): string => {
   return `kubectl patch httproute shop --type=merge -p '${JSON.stringify({ spec: { rules: [{ backendRefs }] } })}'`;
 };
 const HEAL = step('Heal all', 'fault heal all');
+const setImage = (deployment: string, version: string): string =>
+  `kubectl set image deployment/${deployment} shop=${shopImage(version)}`;
 
-/** The commands that send visitors to an example. There are none before its address exists. */
-export function visitCommands(
-  { world, machines }: Scene,
-  { key, every, ...options }: NonNullable<Example['visits']>,
-): string[] {
+export const shopImage = (version: string): string => `registry.example.com/shop:${version}`;
+export const ROLL_OUT = setImage('shop', '2.0');
+
+/** The commands that create an example's objects. */
+export const setUpCommands = ({ name, images = [], files }: Example): string[] => [
+  ...images.map((image) => `docker push -q storefront/images/${image}.yaml`),
+  // The first screen leaves out whatever only matters later.
+  ...(name === OPENING.name ? ['clear'] : []),
+  ...files.map((file) => `kubectl apply -f ${file}`),
+];
+
+/** Where an example's visitors go. It is empty before the address exists. */
+export function addressesOfVisits({ world, machines }: Scene, { key, paths = [''] }: Visits): Visit[] {
   const all = addressesOfObject(world, machines, key);
-  return (key.startsWith(PREFIX.ingresses) ? all : all.slice(0, 1)).map((visit) =>
-    visitCommand({ ...visit, ...options }, every),
-  );
+  const used = key.startsWith(PREFIX.ingresses) ? all : all.slice(0, 1);
+  return used.flatMap((visit) => paths.map((path) => ({ ...visit, url: visit.url + path })));
 }
 
-const visitors = (label: string, visits: NonNullable<Example['visits']>): Step => ({
+export function visitCommands(scene: Scene, visits: Visits): string[] {
+  const { key: _key, paths: _paths, every, ...options } = visits;
+  return addressesOfVisits(scene, visits).map((visit) => visitCommand({ ...visit, ...options }, every));
+}
+
+const visitors = (label: string, visits: Visits): Step => ({
   label,
   commands: (scene) => visitCommands(scene, visits),
 });
+
+/** Opens the page of the shop that a command affects, and then runs the command. */
+const stepWithPage = (label: string, command: string, path: string): Step => ({
+  label,
+  commands: (scene) => addressesOfVisits(scene, SHOP).flatMap(({ url }) => [`open ${url}${path}`, command]),
+});
+
+const STOREFRONT = { images: ['shop-1.0'], visits: SHOP, opensBrowser: true };
+const ALL_VERSIONS = ['shop-1.0', 'shop-2.0', 'shop-3.0'];
 
 export const EXAMPLES: readonly Example[] = [
   {
@@ -84,9 +119,9 @@ export const EXAMPLES: readonly Example[] = [
     title: 'Self-healing',
     shows: 'Delete a Pod and watch its Deployment replace it.',
     mode: 'apps',
-    files: ['examples/self-healing.yaml'],
+    ...STOREFRONT,
+    files: ['storefront/self-healing.yaml'],
     pods: 3,
-    visits: SHOP,
     steps: [
       about('Delete a Pod', running, deletePodCommand),
       step('Delete all Pods', 'kubectl delete pods -l app=shop --wait=false'),
@@ -95,14 +130,15 @@ export const EXAMPLES: readonly Example[] = [
   {
     name: 'rolling-update',
     title: 'Rolling update',
-    shows: 'Roll out a new image, then watch a broken one stall the rollout and undo it.',
+    shows: 'Roll out version 2.0, then watch a readiness probe keep the broken 3.0 from your visitors.',
     mode: 'apps',
-    files: ['examples/rolling-update.yaml'],
+    ...STOREFRONT,
+    images: ALL_VERSIONS,
+    files: ['storefront/rolling-update.yaml'],
     pods: 4,
-    visits: SHOP,
     steps: [
-      step('Roll out nginx:1.28', 'kubectl set image deployment/shop nginx=nginx:1.28'),
-      step('Roll out a broken image', 'kubectl set image deployment/shop nginx=nginx:typo'),
+      step('Roll out 2.0', ROLL_OUT),
+      step('Roll out the broken 3.0', setImage('shop', '3.0')),
       step('Undo it', 'kubectl rollout undo deployment/shop'),
     ],
   },
@@ -111,9 +147,9 @@ export const EXAMPLES: readonly Example[] = [
     title: 'Service and readiness',
     shows: 'A Service routes requests to the ready Pods that match its selector.',
     mode: 'apps',
-    files: ['examples/readiness.yaml'],
+    ...STOREFRONT,
+    files: ['storefront/readiness.yaml'],
     pods: 3,
-    visits: SHOP,
     steps: [
       about('Make a Pod busy', running, ({ name }) => `kubectl exec ${name} -- touch /tmp/busy`),
       about(
@@ -130,9 +166,9 @@ export const EXAMPLES: readonly Example[] = [
     title: 'A machine loses power',
     shows: 'The cluster takes a minute to notice, and five more to replace the Pods.',
     mode: 'apps',
-    files: ['examples/shop.yaml'],
+    ...STOREFRONT,
+    files: ['storefront/shop.yaml'],
     pods: 6,
-    visits: SHOP,
     steps: [about('Power off a worker, then skip the waits', hostIn('worker', 'on'), powerOff), HEAL],
   },
   {
@@ -140,9 +176,9 @@ export const EXAMPLES: readonly Example[] = [
     title: 'etcd: leader and quorum',
     shows: 'Two of three members can elect a new leader, but one alone cannot commit writes.',
     mode: 'machines',
-    files: ['examples/shop.yaml'],
+    ...STOREFRONT,
+    files: ['storefront/shop.yaml'],
     pods: 6,
-    visits: SHOP,
     steps: [
       about('Power off the leader', ({ world }) => etcdLeader(world)?.host, powerOff),
       about('Power off a second member', hostIn('control-plane', 'on'), powerOff),
@@ -202,10 +238,12 @@ export const EXAMPLES: readonly Example[] = [
     title: 'Load balancer and Ingress',
     shows: 'Two sites share one address, and an Ingress routes each request to the right Service.',
     mode: 'apps',
-    files: ['ingress-nginx-cloud.yaml', 'examples/ingress.yaml'],
+    ...STOREFRONT,
+    files: ['ingress-nginx-cloud.yaml', 'storefront/ingress.yaml'],
     pods: 4,
     visits: { key: `${PREFIX.ingresses}default/sites`, every: 1_000 },
     steps: [
+      step('Open the blog', 'open http://blog.example/'),
       step('Scale the blog to zero', 'kubectl scale deployment/blog --replicas=0'),
       step('Bring it back', 'kubectl scale deployment/blog --replicas=2'),
     ],
@@ -227,14 +265,33 @@ export const EXAMPLES: readonly Example[] = [
     title: 'Canary with the Gateway API',
     shows: 'An HTTPRoute sends one request in ten to a new version, so few visitors notice if it breaks.',
     mode: 'apps',
-    files: ['gateway-api.yaml', 'examples/canary.yaml'],
+    ...STOREFRONT,
+    images: ALL_VERSIONS,
+    files: ['gateway-api.yaml', 'storefront/canary.yaml'],
     pods: 3,
     visits: { key: `${ROUTES}default/shop`, every: 250 },
     steps: [
-      step('Break shop-v2', 'kubectl scale deployment/shop-v2 --replicas=0'),
+      step('Break shop-v2', setImage('shop-v2', '3.0')),
       step('Roll back', weights(100, 0)),
-      step('Repair it', 'kubectl scale deployment/shop-v2 --replicas=1'),
+      step('Repair it', setImage('shop-v2', '2.0')),
       step('Split 50/50', weights(50, 50)),
+    ],
+  },
+  {
+    name: 'checkout',
+    title: 'Payments and Redis',
+    shows: 'The shop calls payments at checkout and keeps its basket in Redis. Buy something, and see what survives.',
+    mode: 'apps',
+    ...STOREFRONT,
+    images: ['shop-1.1', 'payments-1.0'],
+    files: ['storefront/checkout.yaml'],
+    pods: 6,
+    visits: { ...SHOP, every: 1_000, paths: ['', 'checkout'] },
+    steps: [
+      stepWithPage('Stop payments', 'kubectl scale deployment/payments --replicas=0', 'checkout'),
+      step('Start it', 'kubectl scale deployment/payments --replicas=2'),
+      stepWithPage('Restart the shop', 'kubectl rollout restart deployment/shop', ''),
+      stepWithPage('Delete Redis', 'kubectl delete pods -l app=redis --wait=false', ''),
     ],
   },
   {
@@ -306,9 +363,10 @@ export const OPENING: Example = {
   title: 'A shop with visitors',
   shows: 'Six Pods serve a shop’s visitors.',
   mode: 'machines',
-  files: ['examples/shop.yaml'],
+  ...STOREFRONT,
+  images: ['shop-1.0', 'shop-2.0'],
+  files: ['storefront/shop.yaml'],
   pods: 6,
-  visits: SHOP,
   steps: [],
 };
 

@@ -1,7 +1,8 @@
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { useScreen } from '../widgets/panes/frame-store.ts';
-import { OPENING, visitCommands, type Example } from './examples.ts';
+import { addressesOfVisits, OPENING, setUpCommands, visitCommands, type Example } from './examples.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
+import { hostsCommands } from '../selectors/command-lines.ts';
 import { ROUTES } from '../../observe/selectors/gateways.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsInApi } from '../../observe/model/pods.ts';
@@ -22,7 +23,7 @@ const HURRY = 15;
 
 /** Opens a new cluster and types an example's commands into its terminal. The cluster hurries until the example stands. */
 export async function openExample(page: Page, options: OpenOptions, example: Example): Promise<void> {
-  const { name, mode, files, pods, visits, charts } = example;
+  const { name, mode, pods, visits, charts, opensBrowser } = example;
   // The opening keeps the user's layout. A teacher who presents stays in Present.
   useScreen.setState(example === OPENING ? {} : { isWork: false, tab: 'cluster' });
   const opening = page.open(options);
@@ -34,7 +35,7 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if (run === undefined) return;
   // An example that waits for no pod shows its point from the first one on.
   if (pods > 0) await run.control.setSpeed(HURRY);
-  for (const file of files) await typeSetUp(run, `kubectl apply -f ${file}`);
+  for (const line of setUpCommands(example)) await typeSetUp(run, line);
   const { machines } = run.state.getState();
   const hasCloud = options.topology['cloud'] === true;
   const stands = await until(run, (world) => {
@@ -43,13 +44,31 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
     return visits === undefined || !hasCloud || hasAddress(world, visits.key);
   });
   const { model } = run.trace.getState().live;
+  const scene = { world: model.world, machines };
+  const pages = opensBrowser && visits !== undefined ? addressesOfVisits(scene, visits) : [];
+  for (const line of pages.flatMap(hostsCommands)) await typeSetUp(run, line);
   const settled = model.world.now + SETTLE;
   if (visits !== undefined) await until(run, ({ now }) => now >= settled);
   if ((await run.state.getState().session?.status())?.speed === HURRY) await run.control.setSpeed(1);
-  const lines = visits === undefined ? [] : visitCommands({ world: model.world, machines }, visits);
+  const lines = visits === undefined ? [] : visitCommands(scene, visits);
   for (const line of lines) await typeSetUp(run, line);
+  if (stands && pages[0] !== undefined) await openBrowser(run, pages[0].url);
   if (!stands) tell(run, 'The example could not be fully set up because this cluster lacks something it needs.', true);
   if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
+}
+
+/** Waits for the visitors' first response, so that loading the browser's code doesn't delay it. */
+async function openBrowser(run: Run, url: string): Promise<void> {
+  const { answers } = run.trace.getState().live.model.history;
+  await until(run, () => answers.items.length > 0);
+  run.view.getState().set({ browser: true });
+  for (const input of [
+    { do: 'open', url },
+    { do: 'repeat', on: true },
+  ] as const) {
+    run.work.expectSetUp(inputs.browser(input));
+    await run.control.browse(input);
+  }
 }
 
 function typeSetUp({ work, control }: Run, line: string): Promise<boolean> {

@@ -6,6 +6,7 @@ import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { useInvites, useIsFirstScreen } from '../examples/opening.ts';
 import { BUILD } from '../examples/build-command.ts';
+import { RollOutButton } from '../examples/roll-out-button.tsx';
 import { useIsReturning } from '../saved-work/bookmark.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { TAKE_TOUR } from '../examples/tour-command.ts';
@@ -80,6 +81,7 @@ export function PathButtons({ isDue }: { readonly isDue: boolean }): ReactNode {
   const className = isDue ? css.main : undefined;
   return (
     <>
+      <RollOutButton className={isDue ? css.quiet : undefined} />
       {isReturning ? (
         <Boundary part="The course">
           <NextStepButton className={className} />

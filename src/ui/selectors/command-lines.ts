@@ -46,14 +46,19 @@ export function visitCommand(visit: Visit, every = 500): string {
   return `visit ${resolve === undefined ? '' : `--resolve ${shellWord(resolve)} `}${shellWord(url)}${optionsText({ ...visit, every })}`;
 }
 
+/** Any name will do for a wildcard. */
+const named = (text: string): string => text.replace('*', 'www');
+
+export const openCommands = (visit: Visit): string[] => [
+  ...hostsCommands(visit),
+  `open ${shellWord(named(visit.url))}`,
+];
+
 /** The laptop's DNS doesn't know the host of an Ingress or a Gateway, so it needs a hosts entry first. */
-export function openCommands({ url, resolve }: Visit): string[] {
-  // Any name will do for a wildcard.
-  const named = (text: string): string => text.replace('*', 'www');
-  const open = `open ${shellWord(named(url))}`;
-  if (resolve === undefined) return [open];
+export function hostsCommands({ resolve }: Visit): string[] {
+  if (resolve === undefined) return [];
   const [host = '', , address] = resolve.split(':');
-  return [`echo ${shellWord(`${address} ${named(host)}`)} | sudo tee -a /etc/hosts`, open];
+  return [`echo ${shellWord(`${address} ${named(host)}`)} | sudo tee -a /etc/hosts`];
 }
 
 /** Each object gets its own local port, because an earlier port-forward may still be running. */
