@@ -94,7 +94,7 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
       return 'machines';
     case 'process':
       putProcess(world, processAfter(world.processes.get(event.process), event));
-      return 'machines';
+      return event.program === 'terminal' && event.state === 'exited' ? 'browser' : 'machines';
     case 'passive':
       foldPassive(world, event);
       return 'pods';

@@ -21,7 +21,7 @@ import { overwriteBy, type Overwrite } from './fold-raft.ts';
 import { keepCause, MAX_VISITS } from './kept-causes.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createLoadHistory, keepLoad, type LoadHistory } from './load-history.ts';
-import { createBrowserHistory, foldBrowser, type BrowserHistory, type PageLoad } from './page-loads.ts';
+import { createBrowserHistory, foldBrowser, resetBrowser, type BrowserHistory, type PageLoad } from './page-loads.ts';
 import { createRing, push, type Ring } from './ring.ts';
 import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
 import { foldTrips, type Trip } from './trips.ts';
@@ -216,6 +216,7 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
       return;
     case 'process':
       if (event.state === 'exited' && event.program === 'etcd') endElection(history, hostOf(event.process), event.at);
+      if (event.state === 'exited' && event.program === 'terminal') resetBrowser(history, event.at);
       return;
     case 'host':
       if (event.state === 'off') endElection(history, event.host, event.at);

@@ -89,6 +89,11 @@ export function foldBrowser(
   change({ pending: undefined });
 }
 
+/** The browser ends with the terminals' process, for example when the laptop loses power. */
+export function resetBrowser({ browserStates }: BrowserHistory, at: Micros): void {
+  if (browserStates.items.length > 0) push(browserStates, { ...IDLE_BROWSER, at });
+}
+
 function keepPage(pages: BrowserHistory['pages'], { request, load, result }: LoadEndNote): string {
   const same = [...pages].slice(-MAX_COMPARED).findLast(([, page]) => deepEqual(page, result));
   const [key, page] = same ?? [`${load} ${request}`, result];

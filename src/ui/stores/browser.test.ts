@@ -130,3 +130,12 @@ it.each([
   expect(recent.map(({ pod }) => pod?.name)).toEqual(['pod-0', 'pod-1', undefined]);
   expect(recent[0]?.pod?.colour).not.toBe(recent[1]?.pod?.colour);
 });
+
+it("switches Every second off when the browser's process ends", () => {
+  const model = modelOf([
+    note(0.1, { type: 'browser.state', canGoBack: true, isRepeating: true }),
+    ...load(1, page('one')).slice(0, 1),
+    record(2, { kind: 'process', process: 'laptop/terminal', state: 'exited', program: 'terminal', pid: 1, code: 137 }),
+  ]);
+  expect(browserOf(model)).toMatchObject({ canGoBack: false, isRepeating: false, pending: undefined });
+});
