@@ -39,6 +39,8 @@ interface Application {
   readonly objects: readonly Manifest[];
   /** Paths of a service and what their pages contain. */
   readonly pages: readonly (readonly [service: string, path: string, text: string])[];
+  /** The same for a browser, which posts the form if there is one and follows redirects. */
+  readonly browsed?: readonly (readonly [service: string, path: string, text: string, form?: string])[];
   /** A Deployment, and what a page shows after its end. */
   readonly lost?: readonly [deployment: string, page: Application['pages'][number]];
 }
@@ -71,6 +73,7 @@ const APPLICATIONS: Readonly<Record<string, Application>> = {
       ['web-svc', '/api/vote?choice=:pizza:', '{}'],
       ['web-svc', '/leaderboard', ':pizza: 1'],
     ],
+    browsed: [['web-svc', '/api/vote', '<li>:rocket: ', 'choice=:rocket:']],
   },
   guestbook: {
     objects: [
@@ -83,6 +86,7 @@ const APPLICATIONS: Readonly<Record<string, Application>> = {
       ['frontend', '/guestbook.php?cmd=set&key=messages&value=hello', 'Updated'],
       ['frontend', '/guestbook.php?cmd=get&key=messages', '{"data":"hello"}'],
     ],
+    browsed: [['frontend', '/', '<p>hello</p>\n<p>&lt;b&gt; there</p>', 'message=%3Cb%3E+there']],
   },
   wordpress: {
     objects: [
@@ -119,7 +123,7 @@ const FRONT_PAGES: Readonly<Record<string, Application['pages']>> = {
 
 const isPod = (pod: Pod): boolean => pod.metadata.namespace !== 'kube-system';
 
-async function run({ objects, pages, lost }: Application): Promise<void> {
+async function run({ objects, pages, browsed = [], lost }: Application): Promise<void> {
   const cluster = new Cluster({ seed: 1, topology: { controlPlanes: 1 } });
   expect(await cluster.boot()).toBe(true);
   const apply = async (file: string, items: readonly unknown[]): Promise<void> => {
@@ -146,12 +150,14 @@ async function run({ objects, pages, lost }: Application): Promise<void> {
   expect(states.filter((state) => !state.endsWith(': Running ready'))).toEqual([]);
   expect(states).toHaveLength(expected);
 
-  const show = async ([name, path, text]: Application['pages'][number]): Promise<void> => {
+  const show = async ([name, path, text]: Application['pages'][number], options = ''): Promise<void> => {
     const service = cluster.view.list<Service>('/registry/services/specs/').find((one) => one.metadata.name === name);
     const url = `http://${service?.spec?.clusterIP}:${service?.spec?.ports?.[0]?.port}${path}`;
-    expect(await cluster.type(`ssh worker-1 "curl -s '${url}'"`), url).toContain(text);
+    expect(await cluster.type(`ssh worker-1 "curl -s ${options} '${url}'"`), url).toContain(text);
   };
   for (const page of pages) await show(page);
+  for (const [name, path, text, form] of browsed)
+    await show([name, path, text], `-L -H 'Accept: text/html' ${form === undefined ? '' : `-d '${form}'`}`);
   if (lost === undefined) return;
   await cluster.type(`kubectl scale deployment ${lost[0]} --replicas 0`);
   await cluster.runUntil(() => pods().length < expected, MINUTE);

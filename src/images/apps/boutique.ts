@@ -108,7 +108,7 @@ const frontend: ServiceSpec = {
       const items = list.map(({ id, name, price }) => `<li><a href="/product/${id}">${name}</a> $${price}</li>`);
       const page = html(
         'Online Boutique',
-        `<h1>Online Boutique</h1>\n<p>${currencies.join(' ')} | Cart (${cart.length})</p>\n<h3>Hot Products</h3>\n<ul>${items.join('\n')}</ul>\n<p>${ad}</p>`,
+        `<h1>Online Boutique</h1>\n<p>${currencies.join(' ')} | <a href="/cart">Cart (${cart.length})</a></p>\n<h3>Hot Products</h3>\n<ul>${items.join('\n')}</ul>\n<p>${ad}</p>`,
       );
       return { ...page, headers: { 'set-cookie': `shop_session-id=${session}` } };
     },
@@ -125,7 +125,7 @@ const frontend: ServiceSpec = {
       );
       return html(
         'Online Boutique',
-        `<h2>${product.name}</h2>\n<p>$${product.price}</p>\n<p>You May Also Like: ${others.join(', ')}</p>`,
+        `<h2>${product.name}</h2>\n<p>$${product.price}</p>\n<form method="post" action="/cart"><button name="product_id" value="${product.id}">Add To Cart</button></form>\n<p>You May Also Like: ${others.join(', ')}</p>`,
       );
     },
     '/cart': async (visit) => {
@@ -146,7 +146,7 @@ const frontend: ServiceSpec = {
       );
       return html(
         'Online Boutique',
-        `<h3>Cart (${cart.length})</h3>\n<ul>${cart.map(({ id, quantity }) => `<li>${quantity} × ${escapeHtml(id)}</li>`).join('')}</ul>\n<p>Shipping: $${cost}</p>`,
+        `<h3>Cart (${cart.length})</h3>\n<ul>${cart.map(({ id, quantity }) => `<li>${quantity} × ${escapeHtml(id)}</li>`).join('')}</ul>\n<p>Shipping: $${cost}</p>\n<form method="post" action="/cart/checkout"><button>Place Order</button> <a href="/">Continue Shopping</a></form>`,
       );
     },
     '/cart/checkout': async (visit) => {

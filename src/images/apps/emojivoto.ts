@@ -2,7 +2,17 @@ import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
 import { ask } from '../common/client.ts';
-import { addressOf, html, json, portFrom, serviceImage, webService, type ServiceSpec } from './service.ts';
+import {
+  addressOf,
+  html,
+  isFromBrowser,
+  json,
+  portFrom,
+  redirect,
+  serviceImage,
+  webService,
+  type ServiceSpec,
+} from './service.ts';
 
 /** Linkerd's demo. */
 const EMOJIS = [':ghost:', ':doughnut:', ':rocket:', ':cat2:', ':beer:', ':pizza:'];
@@ -30,21 +40,26 @@ const voting: Command = (task) => {
   })(task);
 };
 
+/** The real page votes with scripts. */
+const BALLOT = `<form method="post" action="/api/vote"><p>${EMOJIS.map((name) => `<button name="choice" value="${name}">${name}</button>`).join(' ')}</p></form>`;
+
 const web: ServiceSpec = {
   port: portFrom('WEB_PORT', 80),
   ready: (_, port) => [`Starting web server on WEB_PORT=[${port}]`],
   routes: {
-    '/': () => html('Emoji Vote', '<h1>Emoji Vote</h1>\n<a href="/leaderboard">View the leaderboard</a>'),
+    '/': () => html('Emoji Vote', `<h1>Emoji Vote</h1>\n${BALLOT}\n<a href="/leaderboard">View the leaderboard</a>`),
     '/api/list': async (visit) => ({
       type: 'application/json',
       text: await visit.call(addressOf(visit, 'EMOJISVC_HOST', 'emoji-svc:8080'), '/emojivoto.v1.EmojiService/ListAll'),
     }),
-    '/api/vote': async (visit) =>
-      visit.call(
+    '/api/vote': async (visit) => {
+      const reply = await visit.call(
         addressOf(visit, 'VOTINGSVC_HOST', 'voting-svc:8080'),
         '/emojivoto.v1.VotingService/Vote',
         visit.value('choice'),
-      ),
+      );
+      return isFromBrowser(visit) ? redirect('/leaderboard') : reply;
+    },
     '/leaderboard': async (visit) => {
       const text = await visit.call(
         addressOf(visit, 'VOTINGSVC_HOST', 'voting-svc:8080'),

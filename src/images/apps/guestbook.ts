@@ -1,8 +1,18 @@
+import { escapeHtml } from '../../lib/html-text.ts';
 import type { ImageContent } from '../../oci/catalogue.ts';
 import { resolveHost } from '../../unix/commands/find-host.ts';
 import type { Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
-import { html, json, serviceImage, type ServiceSpec } from './service.ts';
+import {
+  html,
+  isFromBrowser,
+  json,
+  redirect,
+  serviceImage,
+  type Page,
+  type ServiceSpec,
+  type Visit,
+} from './service.ts';
 import { redis } from './stores.ts';
 
 /** Version 4 and 5 of the page name Redis differently, and manifests combine them freely. */
@@ -16,6 +26,22 @@ function hostOf(task: Task, role: 'leader' | 'follower'): string {
   return names.find((name) => resolveHost(task, name) !== undefined) ?? names[0] ?? '';
 }
 
+/** The real page's script keeps the messages in one key, separated by commas. Here a form does the same. */
+async function messagesPage({ task, method, value }: Visit): Promise<Page> {
+  const stored = await redis(task, hostOf(task, 'follower'), ['GET', 'messages']);
+  const messages = typeof stored === 'string' ? stored.split(',').filter(Boolean) : [];
+  if (method === 'POST') {
+    await redis(task, hostOf(task, 'leader'), ['SET', 'messages', [...messages, value('message')].join(',')]);
+    return redirect('/');
+  }
+  return html(
+    'Guestbook',
+    `<h2>Guestbook</h2>
+<form method="post"><input name="message" placeholder="Messages" required> <button>Submit</button></form>
+${messages.map((message) => `<p>${escapeHtml(message)}</p>\n`).join('')}<p><small>Kubarium's model of this page uses a form instead of scripts.</small></p>`,
+  );
+}
+
 const frontend: ServiceSpec = {
   port: 80,
   ready: () => [
@@ -24,7 +50,11 @@ const frontend: ServiceSpec = {
   failed: (reason) =>
     html('Error', `<b>Fatal error</b>: Uncaught Predis\\Connection\\ConnectionException: ${reason}`, 500),
   routes: {
-    '/': () => html('Guestbook', '<h2>Guestbook</h2>\n<input placeholder="Messages">\n<button>Submit</button>'),
+    // Only a browser would run the page's script, so other clients get the page even while Redis is down.
+    '/': (visit) =>
+      isFromBrowser(visit)
+        ? messagesPage(visit)
+        : html('Guestbook', '<h2>Guestbook</h2>\n<input placeholder="Messages">\n<button>Submit</button>'),
     '/guestbook.php': async (visit) => {
       const key = visit.value('key');
       if (visit.value('cmd') === 'set') {

@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../lib/html-text.ts';
 import { metricsText } from '../../lib/metrics-text.ts';
 import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
@@ -6,7 +7,7 @@ import { BUSYBOX_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
 import { CURL_COMMANDS } from '../../unix/commands/network.ts';
 import { flag, serveBeside } from '../common/server.ts';
-import { json, serviceImage, webService, type ServiceSpec } from './service.ts';
+import { html, isFromBrowser, json, serviceImage, webService, type Page, type ServiceSpec } from './service.ts';
 
 /** Stefan Prodan's demo of a well-behaved service. Source: stefanprodan/podinfo, pkg/api/http/server.go and cmd/podinfo/main.go. */
 const podinfo: Command = (task) => {
@@ -25,7 +26,7 @@ const podinfo: Command = (task) => {
   const log = (message: string, port: number): string =>
     JSON.stringify({ level: 'info', caller: 'podinfo/main.go:153', msg: message, version, port: String(port) });
   const backend = flag(task, 'backend-url', task.vars.get('PODINFO_BACKEND_URL') ?? '');
-  const about = (): object => ({
+  const about = () => ({
     hostname: task.context.hostname,
     version,
     revision: '',
@@ -40,7 +41,7 @@ const podinfo: Command = (task) => {
     port: Number(flag(task, 'port', /^\d+$/.exec(task.vars.get('PODINFO_PORT') ?? '')?.[0] ?? '9898')),
     ready: (_, port) => [log('Starting podinfo', port), log('Starting HTTP Server.', port)],
     routes: {
-      '/': () => json(about()),
+      '/': (visit) => (isFromBrowser(visit) ? homePage(about()) : json(about())),
       '/api/info': () => json(about()),
       '/delay/': async (visit) => {
         const seconds = Number(visit.path.split('/')[2] ?? 0);
@@ -86,6 +87,17 @@ const podinfo: Command = (task) => {
   }
   return webService(spec)(task);
 };
+
+function homePage({ hostname, color, message }: Readonly<Record<'hostname' | 'color' | 'message', string>>): Page {
+  return html(
+    hostname,
+    `<main style="position: fixed; inset: 0; padding: 2em 1em; text-align: center; color: white; background: ${escapeHtml(color)}">
+<h1>${escapeHtml(message)}</h1>
+<p>Served by <b>${escapeHtml(hostname)}</b></p>
+<p><small>This is Kubarium's model of podinfo's page.</small></p>
+</main>`,
+  );
+}
 
 /** `podcli check http localhost:9898/healthz`: the image's own probe. */
 const podcli: Command = async (task) => {

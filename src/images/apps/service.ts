@@ -72,6 +72,14 @@ export const html = (title: string, body: string, status = 200): Page => ({
   type: 'text/html; charset=utf-8',
   text: `<!doctype html>\n<html>\n<head><title>${escapeHtml(title)}</title></head>\n<body>\n${body}\n</body>\n</html>\n`,
 });
+/** Stands in for a web interface that the real image runs as scripts in the browser. */
+export const missingInterface = (title: string, body = ''): Page =>
+  html(
+    title,
+    `<h1>${escapeHtml(title)}</h1>\n<p>The server is running, but Kubarium doesn't simulate this web interface.</p>${body}`,
+  );
+/** Probes, curl and the visitors don't ask for HTML. */
+export const isFromBrowser = ({ headers }: Visit): boolean => headers['accept']?.includes('text/html') === true;
 export const redirect = (location: string): Page => ({ status: 302, headers: { location }, text: '' });
 
 /** Why a server gave no answer, as Go says it. */

@@ -88,7 +88,10 @@ const wordpress: ServiceSpec = {
       return html('WordPress › Installation', '<h1>Success!</h1>\n<a href="/wp-login.php">Log In</a>');
     },
     '/wp-login.php': async ({ task }) =>
-      html(`Log In ‹ ${(await titleOf(task)) ?? 'WordPress'}`, '<form>Username or Email Address</form>'),
+      html(
+        `Log In ‹ ${(await titleOf(task)) ?? 'WordPress'}`,
+        `<p>Kubarium doesn't simulate WordPress's login or dashboard.</p>\n<a href="/">Go to the site</a>`,
+      ),
   },
 };
 

@@ -5,7 +5,7 @@ import { sh } from '../../../unix/shell/late.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { ask, type NoAnswer } from '../../common/client.ts';
-import { html } from '../../apps/service.ts';
+import { missingInterface } from '../../apps/service.ts';
 import { execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { query, type Login } from '../sql/client.ts';
 import { isComplete, statementsOf } from '../sql/script.ts';
@@ -21,7 +21,7 @@ const start: Command = async (task) => {
   const node = new Node(task, folder, `${host}:${PORT}`, members);
   if (isSingle && !node.ready) await node.initialize();
   const web = Number(/(\d+)$/.exec(flag(task, 'http-port', flag(task, 'http-addr', '8080')))?.[1] ?? 8080);
-  const console_ = html('Cockroach Console', '<h1>Cockroach Console</h1>');
+  const console_ = missingInterface('Cockroach Console');
   serveBeside(task, web < 256 ? 8080 : web, ({ request, respond }) => {
     if (request.path === '/health?ready=1' && !node.ready)
       respond(503, '{"error":"node is waiting for cluster initialization"}');

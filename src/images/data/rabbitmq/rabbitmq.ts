@@ -2,6 +2,7 @@ import { formatMicroTime } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
 import type { Command } from '../../../unix/task.ts';
+import { missingInterface } from '../../apps/service.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { leaveRoot, ownedDirectory } from '../../common/start-up.ts';
@@ -11,6 +12,7 @@ import { discover, type Log } from './discovery.ts';
 import { PORT } from './node.ts';
 
 const DATA = '/var/lib/rabbitmq';
+const MANAGEMENT_PAGE = missingInterface('RabbitMQ Management', '\n<a href="/api/queues">List the queues</a>');
 
 const server: Command = async (task) => {
   const version = task.vars.get('RABBITMQ_VERSION') ?? task.context.version ?? '';
@@ -33,7 +35,7 @@ const server: Command = async (task) => {
   // All tags behave as those with `-management`.
   serveBeside(task, 15672, (exchange) => {
     const queues = exchange.request.path.startsWith('/api/queues');
-    exchange.respond(200, queues ? broker.list() : '<!doctype html>\n<title>RabbitMQ Management</title>\n', {
+    exchange.respond(200, queues ? broker.list() : MANAGEMENT_PAGE.text, {
       'content-type': queues ? 'application/json' : 'text/html',
     });
   });

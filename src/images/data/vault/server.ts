@@ -4,7 +4,7 @@ import { SECOND } from '../../../sim/env.ts';
 import type { Exchange, HttpRequest, HttpResponse } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
-import { html } from '../../apps/service.ts';
+import { missingInterface } from '../../apps/service.ts';
 import { answerSafely, execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { refuse } from './api.ts';
 import { vaultCommand } from './cli.ts';
@@ -92,7 +92,7 @@ const server: Command = async (task) => {
       respond(task, (request) => vault.answerPeer(request)),
     );
   }
-  const page = html('Vault', '<h1>Vault</h1>');
+  const page = missingInterface('Vault');
   return serveUntilStopped(
     task,
     PORT,

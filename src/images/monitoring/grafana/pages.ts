@@ -8,7 +8,7 @@ import type { Dashboard, Store } from './store.ts';
 
 const STYLE = `<style>
 body { background: #111217; color: #ccccdc; font: 14px/1.5 sans-serif; margin: 24px }
-a { color: #6e9fff } section { border: 1px solid #2f3037; display: inline-block; margin: 4px; padding: 8px; vertical-align: top; width: 480px }
+a { color: #6e9fff } section { border: 1px solid #2f3037; display: inline-block; margin: 4px; padding: 8px; vertical-align: top; width: 480px; max-width: 90% }
 h2 { font-size: 14px; margin: 0 0 8px } ul { padding-left: 18px } input { background: #0b0c0e; border: 1px solid #2f3037; color: inherit; padding: 6px }
 </style>`;
 

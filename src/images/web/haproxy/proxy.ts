@@ -7,6 +7,7 @@ import { ask } from '../../common/client.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';
+import { missingInterface } from '../../apps/service.ts';
 import { entrypoint, untilSignalled } from '../../common/server.ts';
 import { backendFor, readConfiguration, type Section } from './configuration.ts';
 
@@ -25,7 +26,7 @@ async function pass(
   const [path = '/'] = request.path.split('?');
   if (path === section.monitor) return respond(200, '<html><body><h1>200 OK</h1>\nService ready.\n</body></html>\n');
   if (section.stats !== undefined && request.path.startsWith(section.stats))
-    return respond(200, '<html><head><title>Statistics Report for HAProxy</title></head></html>\n');
+    return respond(200, missingInterface('Statistics Report for HAProxy').text, { 'content-type': 'text/html' });
   const client = exchange.peer.slice(0, exchange.peer.lastIndexOf(':'));
   const host = (request.headers['host'] ?? '').replace(/:\d+$/, '');
   const name = backendFor(section, { ...request, path, host, client });
