@@ -14,6 +14,8 @@ export interface WebKit {
   evaluate<T, A>(inPage: (argument: A) => T, argument?: A): Promise<Awaited<T>>;
   /** Presses the mouse on an element, and releases it there or on another one. */
   click(selector: string, releaseOn?: string): Promise<void>;
+  /** Button 0 is the left one, and 1 the middle one. */
+  clickAt(x: number, y: number, button: 0 | 1): Promise<void>;
   /** Presses keys. A line break is Enter. */
   type(text: string): Promise<void>;
   close(): Promise<void>;
@@ -67,6 +69,7 @@ async function startSession(driver: string): Promise<Omit<WebKit, 'close'>> {
       if (releaseOn !== undefined) for (const _ of [1, 2]) await point(await moveTo(releaseOn));
       await point({ type: 'pointerUp', button: 0 });
     },
+    clickAt: (x, y, button) => point(...clickActions(x, y, button)),
     async type(text) {
       const keys = [...text.replaceAll('\n', ENTER)];
       const actions = keys.flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
@@ -74,6 +77,13 @@ async function startSession(driver: string): Promise<Omit<WebKit, 'close'>> {
     },
   };
 }
+
+/** A click in WebDriver's terms. */
+export const clickActions = (x: number, y: number, button: number): object[] => [
+  { type: 'pointerMove', x, y },
+  { type: 'pointerDown', button },
+  { type: 'pointerUp', button },
+];
 
 /** Runs in the page. */
 function middleOf(selector: string): { x: number; y: number } | null {

@@ -18,10 +18,32 @@ const SOURCES = ['src', 'background', 'href', 'xlink:href'];
 /** Besides `style`, SVG's presentation attributes hold CSS. */
 const CSS_ATTRIBUTE = /^(style|fill|stroke|filter|mask|clip-path|cursor|marker.*)$/;
 
+/**
+ * The simulated browser limits a page too, but the real parser can build a much larger tree from the same text.
+ * Sanitizing takes about 25 µs for each element, text, comment or attribute.
+ */
+const MAX_NODES = 30_000;
+/** The time for one element grows with the square of its attributes. */
+const MAX_ATTRIBUTES = 200;
+/** The parser reopens unclosed formatting elements in every later paragraph, and keeps all that have different attributes. */
+const MAX_REOPENED = 500_000;
+const FORMATTING_TAG = /<(b|big|code|em|font|i|nobr|s|small|strike|strong|tt|u)[\s/]/gi;
+
+const TOO_COMPLEX = "<p>Kubarium can't show this page, because it has too many elements or attributes.</p>";
+
+class TooComplex extends Error {}
+
+let nodes = 0;
+
 // Hooks belong to an instance, so this one is private.
 const purifier = createPurifier();
 
 purifier.addHook('uponSanitizeElement', (node, { tagName }) => {
+  const attributes = node instanceof Element ? Reflect.get(Element.prototype, 'attributes', node).length : 0;
+  nodes += 1 + attributes;
+  if (nodes > MAX_NODES || attributes > MAX_ATTRIBUTES) throw new TooComplex();
+  // The page's scripts don't run, so it gets to show its fallback.
+  if (tagName === 'noscript' && node instanceof Element) node.after(...node.childNodes);
   if (tagName === 'style') node.textContent = sanitizeCss(node.textContent ?? '');
 });
 
@@ -56,4 +78,14 @@ function isLocal(attribute: string, url: string): boolean {
   return /^data:image\//i.test(url) || (attribute.endsWith('href') && url.startsWith('#'));
 }
 
-export const sanitizePage = (html: string): string => purifier.sanitize(html, CONFIG);
+export function sanitizePage(html: string): string {
+  const count = (pattern: RegExp): number => html.match(pattern)?.length ?? 0;
+  if (count(FORMATTING_TAG) * count(/<\w/g) > MAX_REOPENED) return TOO_COMPLEX;
+  nodes = 0;
+  try {
+    return purifier.sanitize(html, CONFIG);
+  } catch (error) {
+    if (error instanceof TooComplex) return TOO_COMPLEX;
+    throw error;
+  }
+}
