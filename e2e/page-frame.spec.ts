@@ -112,6 +112,15 @@ function showUnsanitized(html: string): void {
   document.head.append(Object.assign(document.createElement('script'), { src: URL.createObjectURL(code) }));
 }
 
+/** Runs in the page. The simulated browser drops some tags itself, so this gives the sanitizer the original in place of nginx's 404 page. */
+function replaceNotFound(html: string): void {
+  const { prototype } = (window.course ?? window).DOMParser;
+  const parse = prototype.parseFromString;
+  prototype.parseFromString = function (text, type) {
+    return parse.call(this, text.includes('404 Not Found') ? html : text, type);
+  };
+}
+
 async function provoke(browser: DrivenBrowser, listener: string): Promise<void> {
   const pane = () => browser.evaluate(readPane);
   const click = async (height: number, button: 0 | 1): Promise<void> => {
@@ -122,13 +131,16 @@ async function provoke(browser: DrivenBrowser, listener: string): Promise<void> 
   const clickUntil = (height: number, address: string) =>
     expect.poll(async () => (await click(height, 0), (await pane()).address)).toContain(address);
 
-  await browser.evaluate(serveAndOpen, [hostilePage(listener), SITE]);
+  // The simulated browser obeys the first refresh, and would leave the page.
+  const served = `<meta http-equiv="refresh" content="86400">${hostilePage(listener)}`;
+  await browser.evaluate(serveAndOpen, [served, SITE]);
+  await browser.evaluate(replaceNotFound, hostilePage(listener));
   await expect.poll(pane, SLOWLY).toMatchObject({ isOpaque: true });
   await clickUntil(0.75, '/?name=sent');
 
-  const html = `${loads(listener)}${loads('/leak')}<a href="#" data-kubarium-href="/?policy" ${half('bottom')}></a>`;
+  const html = `${loads(listener)}${loads('/leak')}<a href="#" data-kubarium-href="/missing" ${half('bottom')}></a>`;
   await browser.evaluate(showUnsanitized, html);
-  await clickUntil(0.75, '/?policy');
+  await clickUntil(0.75, '/missing');
   await clickUntil(0.75, '/?name=sent');
   // The middle button comes last, because WebKit's driver releases it as a left click.
   await click(0.25, 1);
@@ -184,7 +196,7 @@ const IMAGE = {
   routes: {
     '/': { increment: 'loads', html: FORM },
     'POST /sign': { html: '<h1>Signed by ${query:name}</h1><a href="/large">Large</a>' },
-    '/large': { html: `<p ${Array.from({ length: 201 }, (_, i) => `data-a${i}`).join(' ')}>Shown</p>` },
+    '/large': { html: `<br ${Array.from({ length: 90 }, (_, i) => `a${i}`).join(' ')}>`.repeat(340) },
   },
 };
 

@@ -31,7 +31,7 @@ export function pageRoutes(monitor: () => Monitor): ServiceSpec['routes'] {
     '/': () => redirect('/query'),
     '/graph': () => redirect('/query'),
     '/query': (visit) => {
-      const text = visit.value('g0\\.expr');
+      const text = visit.value('g0.expr');
       const field = `<input name="g0.expr" size="80" placeholder="Enter expression" value="${escapeHtml(text)}">`;
       const form = `<form action="/query">${field} <button>Execute</button></form>`;
       if (text === '') return page('Query', form);

@@ -18,12 +18,16 @@ interface Props {
 
 const POLICY = `default-src 'none'; script-src ${FRAME_SCRIPT_HASH}; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'`;
 
-/**
- * The frame loads only this document, so pages add nothing to the real tab's history.
- * Its styles are defaults that a page can override. They fit pages of a fixed width, such as nginx's, into the narrow pane.
- */
+/** A page can override these. They fit wide content into the narrow pane, and keep a margin around a page like nginx's. */
+const DEFAULT_STYLE = `@layer kubarium {
+  html { font-family: system-ui, sans-serif }
+  body, img, svg, input { max-width: 100% }
+  body:has(> h1:first-child) { max-width: calc(100% - 16px) }
+}`;
+
+/** The frame loads only this document, so pages add nothing to the real tab's history. */
 const FRAME_DOCUMENT = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}">
-<style>@layer kubarium { html { font-family: system-ui, sans-serif } body, img, svg, input { max-width: 100% } }</style><script>${SCRIPT}</script>
+<style>${DEFAULT_STYLE}</style><script>${SCRIPT}</script>
 <p>Kubarium can't show this page, because this site's Content Security Policy lacks ${FRAME_SCRIPT_HASH} in script-src.`;
 
 export function PageFrame({ html, title, url = '', onInput }: Props): ReactNode {

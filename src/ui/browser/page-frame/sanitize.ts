@@ -42,8 +42,6 @@ purifier.addHook('uponSanitizeElement', (node, { tagName }) => {
   const attributes = node instanceof Element ? Reflect.get(Element.prototype, 'attributes', node).length : 0;
   nodes += 1 + attributes;
   if (nodes > MAX_NODES || attributes > MAX_ATTRIBUTES) throw new TooComplex();
-  // The page's scripts don't run, so it gets to show its fallback.
-  if (tagName === 'noscript' && node instanceof Element) node.after(...node.childNodes);
   if (tagName === 'style') node.textContent = sanitizeCss(node.textContent ?? '');
 });
 
