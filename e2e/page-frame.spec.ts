@@ -35,7 +35,8 @@ function driveChromium(page: Page): DrivenBrowser {
     goto: async (url) => void (await page.goto(url.href)),
     evaluate: (inPage, argument) => page.evaluate(`(${inPage})(${JSON.stringify(argument)})`),
     clickAt: (x, y, button) => page.mouse.click(x, y, { button: button === 0 ? 'left' : 'middle' }),
-    close: () => page.close(),
+    // Playwright closes its page, after a screenshot of any failure.
+    close: async () => {},
   };
 }
 
@@ -117,7 +118,7 @@ function replaceNotFound(html: string): void {
   const { prototype } = (window.course ?? window).DOMParser;
   const parse = prototype.parseFromString;
   prototype.parseFromString = function (text, type) {
-    return parse.call(this, text.includes('404 Not Found') ? html : text, type);
+    return parse.call(this, String(text).includes('404 Not Found') ? html : text, type);
   };
 }
 
