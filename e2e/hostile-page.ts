@@ -29,7 +29,7 @@ export const hints = (url: string): string => `
 <script type="speculationrules">{ "prefetch": [{ "urls": ["${url}/speculation"] }] }</script>
 <iframe src="${url}/iframe"></iframe><iframe srcdoc="<link rel=preconnect href=${url}>"></iframe>
 <object data="${url}/object"></object><embed src="${url}/embed">
-<noscript><p title="</noscript><link rel=preconnect href=${url}>"></noscript>
+<noscript><p title="</noscript><link rel=preconnect href=${url}>"></p></noscript>
 <svg><style><a id="</style><link rel=preconnect href=${url}>"></a></style></svg>
 <div><template shadowrootmode="open"><link rel="preconnect" href="${url}"></template></div>
 <svg><a href="${url}/svg-link"><set attributeName="href" to="${url}/set"/><text>link</text></a></svg>`;

@@ -135,14 +135,19 @@ async function provoke(browser: DrivenBrowser, listener: string): Promise<void> 
   // The simulated browser obeys the first refresh, and would leave the page.
   const served = `<meta http-equiv="refresh" content="86400">${hostilePage(listener)}`;
   await browser.evaluate(serveAndOpen, [served, SITE]);
-  await browser.evaluate(replaceNotFound, hostilePage(listener));
+  await browser.evaluate(replaceNotFound, hostilePage(listener).replace('"sent"', '"original"'));
   await expect.poll(pane, SLOWLY).toMatchObject({ isOpaque: true });
   await clickUntil(0.75, '/?name=sent');
 
-  const html = `${loads(listener)}${loads('/leak')}<a href="#" data-kubarium-href="/missing" ${half('bottom')}></a>`;
-  await browser.evaluate(showUnsanitized, html);
-  await clickUntil(0.75, '/missing');
-  await clickUntil(0.75, '/?name=sent');
+  // The unsanitized page links to the 404 page. A load that ends late can replace either, so this starts over until both were clicked.
+  let attempt = 0;
+  const clickThroughBoth = async (): Promise<string | undefined> => {
+    const link = `<a href="#" data-kubarium-href="/missing?${attempt}" ${half('bottom')}></a>`;
+    if (attempt++ % 4 === 0) await browser.evaluate(showUnsanitized, loads(listener) + loads('/leak') + link);
+    await click(0.75, 0);
+    return (await pane()).address;
+  };
+  await expect.poll(clickThroughBoth, { intervals: [500] }).toContain('/?name=original');
   // The middle button comes last, because WebKit's driver releases it as a left click.
   await click(0.25, 1);
   await clickUntil(0.25, `${new URL(listener).host}/link`);
