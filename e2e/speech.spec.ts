@@ -77,7 +77,7 @@ test('the opening works with only the keyboard and speech', async ({ page }) => 
     await press(page, 'Alt+PageUp', 'Alt+ArrowUp', 'ArrowUp', 'Backspace', 'Control+u');
     for (const phrase of [/\$ k get po x/, /^polite: cp-1, Ready/, /^polite: k get po x$/, /^polite: x$/])
       await hear(phrase);
-    await expect(page.getByRole('log').getByRole('heading').first()).toContainText('kubectl apply');
+    await expect(page.getByRole('log').getByRole('heading').first()).toContainText('docker push');
   });
 
   await test.step('logs -f does not flood the speech', async () => {

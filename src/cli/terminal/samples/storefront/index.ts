@@ -28,8 +28,8 @@ const GRACEFUL = `        readinessProbe:
             sleep: { seconds: 2 }
 `;
 
-const ONE_AT_A_TIME = `  # A rollout replaces one Pod at a time, and waits two seconds after each.
-  minReadySeconds: 2
+const ONE_AT_A_TIME = `  # A rollout replaces one Pod at a time, and waits a second after each.
+  minReadySeconds: 1
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
 `;
