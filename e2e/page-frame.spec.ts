@@ -202,7 +202,7 @@ const IMAGE = {
   routes: {
     '/': { increment: 'loads', html: FORM },
     'POST /sign': { html: '<h1>Signed by ${query:name}</h1><a href="/large">Large</a>' },
-    '/large': { html: `<br ${Array.from({ length: 90 }, (_, i) => `a${i}`).join(' ')}>`.repeat(340) },
+    '/large': { html: '<b id></b>'.repeat(800) },
   },
 };
 
