@@ -93,3 +93,10 @@ test('a beginner looks up a term, and finds Apply and the course’s search on t
   await page.getByRole('searchbox').fill('zalando DNS');
   await expect(page.locator('[data-lesson]')).toHaveText([/Zalando/]);
 });
+
+test('the tour tells a phone to tap @sweep', async ({ page }) => {
+  await page.goto('./#tour=architecture&placement=in-thread');
+  const tour = page.getByRole('group', { name: /^The architecture/ });
+  await expect(tour).toContainText('Tap Next to go on.');
+  await expect(tour).not.toContainText('arrow keys');
+});
