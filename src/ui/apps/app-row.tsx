@@ -139,7 +139,7 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
   const { kind, name, namespace, state, bad, wanted, schedule } = row;
   const choose = useChoose(objectAt(row.key));
   return (
-    <div className={css.head}>
+    <div className={css.head} data-usual={(kind === 'Deployment' && namespace === 'default') || undefined}>
       <button {...choose} disabled={row.key === undefined} className={css.owner} title={image}>
         <small>
           <span className={css.kind}>

@@ -51,7 +51,7 @@ export function callLine(row: Box, label: Box, gap: number, lane: number): Point
   const isBelow = middle(label) > middle(row);
   const away = gap * (0.35 + 0.3 * (lane % 2));
   const [edge, y] = isBelow ? [row.bottom, row.bottom + away] : [row.top, row.top - away];
-  const [start, x] = [row.left + 2 * gap, label.left - gap * (0.6 + 0.35 * lane)];
+  const [start, x] = [row.left + (2 + lane) * gap, label.left - gap * (1.2 + 0.5 * lane)];
   return [
     [start, edge],
     [start, y],

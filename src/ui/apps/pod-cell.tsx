@@ -161,7 +161,8 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
         <>
           {details && <Chips texts={labelTexts(pod.labels)} />}
           <small data-shape={shape} data-waits={host === '' || undefined} data-new={pod.isNew || undefined}>
-            {wrappable(pod.isNew ? ['new', ...(words === '' ? [] : [words])].join(', ') : words)}
+            {pod.isNew && (words === '' ? 'new' : <span className={css.new}>new, </span>)}
+            {words !== '' && wrappable(words)}
             {load?.words && <em>{load.words}</em>}
           </small>
           {isExplained && pod.waits !== undefined && <small>{pod.waits}</small>}
