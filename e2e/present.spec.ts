@@ -10,7 +10,7 @@ async function present(page: Page, example: string): Promise<void> {
   await page.goto(`./#example=${example}&controlPlanes=1&seed=1&placement=in-thread`);
   await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
   await pauseRun(page);
-  await page.getByTitle('Only the map and the status line').click();
+  await page.keyboard.press('m');
 }
 
 async function showBrowser(page: Page, isShown: boolean): Promise<void> {
