@@ -57,6 +57,8 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
   );
   const first = cells.flat(2)[0]?.uid;
   const isSingle = lines.length <= 1;
+  // The bands of the revisions share the spare height.
+  const edge = isLarge && !isSingle ? 'max-content' : 'auto';
   const colour = (lines.findLast(({ pods }) => pods.some(({ shape }) => shape === 'running')) ?? lines[0])?.colour ?? 0;
   return (
     <section
@@ -64,7 +66,7 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
       style={{
         gridArea: place,
         order,
-        gridTemplateRows: `auto repeat(${lines.length}, ${isLarge && !isSingle ? '1fr' : 'auto'}) auto`,
+        gridTemplateRows: `${edge} repeat(${lines.length}, auto) ${edge}`,
         ...tint(colour),
         ...{ '--tile': `${tile ?? 0}em` },
       }}
