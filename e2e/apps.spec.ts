@@ -79,6 +79,7 @@ test.describe('on a touch screen @sweep', () => {
 
   test('taps scale an application, show the system pods and inject a fault', async ({ page }) => {
     await openApps(page);
+    await page.getByRole('button', { name: 'Close the browser' }).tap();
     await page.getByRole('button', { name: 'Scale down shop' }).tap();
     await passTimeUntil(view(page).filter({ hasText: '3 desired' }));
     await page.getByRole('button', { name: /^Show \d+ system Pods/ }).tap();

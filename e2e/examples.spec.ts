@@ -1,7 +1,7 @@
 // The demos, each from its example and by mouse. With PICTURES=folder, each test saves its decisive moment at 960×540, without the sentence.
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { closeAllPages, dropFault } from './cluster-page.ts';
-import { passTime, statusOf } from './session.ts';
+import { passTime, passTimeUntil, statusOf } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
 
@@ -99,7 +99,7 @@ test('rolling update: a broken image stops halfway, and the undo repairs it @swe
   await expect(pods('unready')).toHaveCount(2);
   await expect(pods('running')).toHaveCount(3);
   await expect(card('visitors')).toContainText(' 0 failed');
-  await expect(story).toContainText('shop:3.0');
+  await expect(story).toContainText('its new Pods are not becoming Ready');
   await picture();
   await step('Undo it', 20);
   await expect(row('Deployment shop')).toContainText('shop:2.0 ReplicaSet, revision 4 · 4 of 4 Ready');
@@ -229,8 +229,9 @@ test('checkout: the shop calls Redis and payments, and apologizes without paymen
   await expect(row('Deployment shop').locator('[data-call="open"]')).toHaveText(['calls payments', 'calls redis']);
   await press(shopPage().getByRole('button', { name: 'Buy' }).first(), 3);
   await expect(shopPage().getByText('Basket: 1')).toBeVisible();
-  await step('Stop payments', 8);
-  await expect(shopPage().getByText("Sorry, we can't take payments right now.")).toBeVisible();
+  // This step types two commands, one after the other.
+  await page.getByRole('button', { name: 'Stop payments' }).click();
+  await passTimeUntil(shopPage().getByText("Sorry, we can't take payments right now."));
   await picture();
   await step('Start it', 20);
   await expect(shopPage().getByText('Payment approved by payments-')).toBeVisible();

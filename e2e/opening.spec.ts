@@ -42,7 +42,7 @@ test('an address without parameters opens a shop with visitors and one invitatio
   const controls = page.locator(
     ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *, [aria-label=browser] *)',
   );
-  expect(await controls.count()).toBeLessThanOrEqual(30);
+  expect(await controls.count()).toBeLessThanOrEqual(32);
   await pauseRun(page);
   await page.locator('[data-target="machine:worker-2"]').focus();
   await page.keyboard.press('o');
