@@ -85,7 +85,7 @@ const matrix = (ranges: Extract<Value, { type: 'matrix' }>['ranges']): unknown =
 
 /** The series that the parameters `match[]` select, or all. */
 function matching({ store }: Monitor, visit: Visit): readonly Labels[] {
-  const query = visit.value('match%5B%5D') || visit.value('match\\[\\]');
+  const query = visit.value('match%5B%5D') || visit.value('match[]');
   const parsed = query === '' ? undefined : queryOf(query, 'match[]');
   return store.select(parsed?.kind === 'selector' ? parsed.matchers : []).map(({ labels }) => labels);
 }
