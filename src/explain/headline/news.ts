@@ -98,7 +98,7 @@ const ENRICHERS: Readonly<Record<string, Enricher>> = {
     if (stored === undefined || revision === undefined || !isRolledOut(readAs('deployments', stored))) return undefined;
     const count = revision.set.status?.readyReplicas ?? 0;
     return {
-      says: `${nameIn(stored.key)} has rolled ${revision.isRollback ? 'back to' : 'out'} ${revision.name}.`,
+      says: `${nameIn(stored.key)} has rolled ${revision.isRollback ? 'back to' : 'out'} ${revision.shortName}.`,
       more: sentences(
         count === 1 ? 'Its Pod is Ready.' : `All ${count} Pods are Ready.`,
         visitsText(moment, 'Requests are succeeding.'),

@@ -22,6 +22,8 @@ export interface Revision {
   readonly set: Partial<ReplicaSet>;
   /** Its image, if an earlier revision has another one. Otherwise its number. */
   readonly name: string;
+  /** Without the image's registry and path. */
+  readonly shortName: string;
   /** It has been the newest before. */
   readonly isRollback: boolean;
 }
@@ -37,7 +39,12 @@ export function newestRevision(world: World, stored: StoredObject): Revision | u
   const images = (one: Partial<ReplicaSet>): string[] =>
     (one.spec?.template?.spec?.containers ?? []).map(({ image = '' }) => image);
   const name = images(set).find((image) => !images(before).includes(image)) ?? `revision ${numberOf(set)}`;
-  return { set, name, isRollback: set.metadata?.annotations?.[`${REVISION}-history`] !== undefined };
+  return {
+    set,
+    name,
+    shortName: name.replace(/^.*\//, ''),
+    isRollback: set.metadata?.annotations?.[`${REVISION}-history`] !== undefined,
+  };
 }
 
 const CAUSES: Readonly<Record<string, (revision: string) => string>> = {
@@ -125,7 +132,7 @@ function ofDeployment(moment: Moment, stored: StoredObject): Headline | undefine
   if (spec?.paused === true)
     return { ...base, topic: 'paused', rank: Rank.routine, bad: false, says: `The rollout of ${name} is paused.` };
   const recreates = spec?.strategy?.type === 'Recreate';
-  const says = `${name} is rolling ${revision.isRollback ? 'back to' : 'out'} ${revision.name.replace(/^.*\//, '')}, ${recreates ? 'all Pods at once' : 'a few Pods at a time'}.`;
+  const says = `${name} is rolling ${revision.isRollback ? 'back to' : 'out'} ${revision.shortName}, ${recreates ? 'all Pods at once' : 'a few Pods at a time'}.`;
   return {
     ...base,
     topic: 'rollout',

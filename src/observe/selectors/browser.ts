@@ -43,15 +43,21 @@ export const podTarget = ({ uid, key, host }: AnsweringPod): Target => ({ kind: 
 
 const applicationOf = ({ pod }: PageLoad): AnsweringPod | undefined => (pod?.isProxy ? undefined : pod);
 
-/** Workloads differ by the initial of their name's last word, as in `shop` and `shop-canary`, or else by A, B and so on. */
+/**
+ * Workloads differ by the version at the end of their names, as in `shop-v2`, by the initial of their last word, as in `shop-canary`, or
+ * else by A, B and so on.
+ */
 function withLabels(loads: readonly PageLoad[]): RecentLoad[] {
   const owners = [...new Set(loads.flatMap((load) => applicationOf(load)?.owner ?? []))].sort();
+  const versions = owners.flatMap((owner) => /-(v\d)$/.exec(owner)?.[1] ?? []);
+  const areVersions = owners.length > 1 && new Set(versions).size === owners.length;
   const initials = owners.map((owner) => owner.charAt(owner.lastIndexOf('-') + 1));
   const areDistinct = new Set(initials).size === owners.length && !/\d/.test(initials.join(''));
   const letters = areDistinct ? initials : owners.map((_, i) => (10 + (i % 26)).toString(36).toUpperCase());
   return loads.map((load) => {
     const pod = applicationOf(load);
     if (pod === undefined) return { ...load, label: '' };
+    if (areVersions) return { ...load, label: versions[owners.indexOf(pod.owner)] ?? '' };
     const needsLetter = owners.length > 1 || pod.revision === undefined;
     return { ...load, label: `${needsLetter ? letters[owners.indexOf(pod.owner)] : ''}${pod.revision ?? ''}` };
   });

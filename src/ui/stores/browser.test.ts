@@ -94,7 +94,11 @@ it.each([
   ],
   [
     ['shop-v1/1', 'shop-v2/1'],
-    ['A1', 'B1'],
+    ['v1', 'v2'],
+  ],
+  [
+    ['shop/1', 'search/1'],
+    ['B1', 'A1'],
   ],
 ])('labels the revisions %j as %j, in different colours', (revisions, labels) => {
   const events = revisions.flatMap((text, i) => {
