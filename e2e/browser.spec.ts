@@ -3,8 +3,17 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { assignmentText } from '../src/course/homework/assignment.ts';
 import { seal } from '../src/lib/sealed-text.ts';
 import { runCommand, startExam } from './exam-page.ts';
-import { BARE, boxOf, closeAllPages, openPaused, run, smallTargets, type ClusterPage } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import {
+  BARE,
+  boxOf,
+  closeAllPages,
+  dropFault,
+  openPaused,
+  run,
+  smallTargets,
+  type ClusterPage,
+} from './cluster-page.ts';
+import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 test.afterAll(closeAllPages);
 
@@ -216,3 +225,73 @@ test('an exam has the browser, but no explanations @sweep', async ({ page }) => 
   await buttonOf(page, 'Close the browser').click();
   await expect(paneOf(page)).toHaveCount(0);
 });
+
+interface Hands {
+  press(button: Locator): Promise<void>;
+  powerOff(worker: Locator): Promise<void>;
+}
+
+const hasFocus = (element: Locator): Promise<boolean> => element.evaluate((node) => node === document.activeElement);
+
+function mouse(page: Page): Hands {
+  const cluster = { page, terminal: page.locator('.xterm-rows'), target: (id: string) => page.locator(id) };
+  return {
+    press: (button) => button.click(),
+    powerOff: (worker) => dropFault(cluster, 'power-off', worker, { x: 0.5, y: 0.1 }),
+  };
+}
+
+function keyboard(page: Page): Hands {
+  const repeat = async (key: string, isThere: () => Promise<boolean>): Promise<void> => {
+    for (let presses = 0; presses < 20 && !(await isThere()); presses++) await page.keyboard.press(key);
+    expect(await isThere()).toBe(true);
+  };
+  const enterPaneOf = (element: Locator) =>
+    repeat('F6', () =>
+      element.evaluate((node) => node.closest(':is(header, main, section[aria-label]):focus-within') !== null),
+    );
+  return {
+    async press(button) {
+      await enterPaneOf(button);
+      await repeat('Tab', () => hasFocus(button));
+      await page.keyboard.press('Enter');
+    },
+    async powerOff(worker) {
+      await enterPaneOf(worker);
+      await page.keyboard.press('o');
+      await repeat('ArrowDown', () => hasFocus(worker));
+      await page.keyboard.press('Enter');
+    },
+  };
+}
+
+for (const hands of [mouse, keyboard])
+  test(`with only the ${hands.name}, the shop goes to 2.0, fails in a power cut, and comes back with Undo${hands === mouse ? ' @sweep' : ''}`, async ({
+    page,
+  }) => {
+    const { press, powerOff } = hands(page);
+    await page.goto('./#example=opening&placement=in-thread');
+    await expect(headingOf(page, 'The Shop 1.0')).toBeVisible();
+    await expect(paneOf(page).getByLabel('Every second')).toBeChecked();
+    await pauseRun(page);
+    await press(page.getByRole('button', { name: 'Roll out 2.0' }));
+    await passTimeUntil(headingOf(page, 'The Shop 2.0'));
+    await expect(cellsOf(page).first()).toHaveText('1');
+    await passTimeUntil(cellsOf(page).first().filter({ hasText: '2' }), 5);
+    await passTime(page, 20);
+    // The load balancer retries on another node, so one lost worker only fails a load by chance.
+    for (const worker of ['worker-1', 'worker-2']) await powerOff(page.locator(`[data-target="machine:${worker}"]`));
+    await passTimeUntil(cellsOf(page).filter({ hasText: '×' }));
+    for (const worker of ['worker-2', 'worker-1']) {
+      const machine = page.locator(`[data-target="machine:${worker}"]`);
+      await expect(machine).toHaveAccessibleName(/off/);
+      await press(page.getByRole('banner').getByRole('button', { name: /^Undo/ }));
+      await expect(machine).not.toHaveAccessibleName(/off/);
+      await page.waitForFunction(() => window.kubarium.session() !== undefined);
+    }
+    await expect(headingOf(page, 'The Shop 2.0')).toBeVisible();
+    const before = await cellsOf(page).last().getAttribute('aria-label');
+    await passTime(page, 10);
+    await expect(cellsOf(page).last()).not.toHaveAccessibleName(before ?? '');
+    await expect(cellsOf(page).filter({ hasNotText: '2' })).toHaveCount(0);
+  });
