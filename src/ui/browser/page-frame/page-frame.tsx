@@ -18,11 +18,10 @@ interface Props {
 
 const POLICY = `default-src 'none'; script-src ${FRAME_SCRIPT_HASH}; style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'`;
 
-/** A page can override these. They fit wide content into the narrow pane, and keep a margin around a page like nginx's. */
+/** A page can override these. They fit wide content, such as nginx's page, into the narrow pane. */
 const DEFAULT_STYLE = `@layer kubarium {
   html { font-family: system-ui, sans-serif }
   body, img, svg, input { max-width: 100% }
-  body:has(> h1:first-child) { max-width: calc(100% - 16px) }
 }`;
 
 /** The frame loads only this document, so pages add nothing to the real tab's history. */
