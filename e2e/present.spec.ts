@@ -90,9 +90,11 @@ test('a rollout and a fault are readable from the back row, also beside the brow
   const chip = page.getByRole('region', { name: 'active faults' }).getByText('cp-1 is powered off');
   await expectReadable(chip, strip.getByText(/^API/).first());
 
-  await showBrowser(page, false);
   await page.getByRole('tab', { name: 'Machines' }).click();
-  await expectReadable(main.getByText(/^worker-\d$/), main.locator('[data-key*="/default/"] text'));
+  for (const hasBrowser of [true, false]) {
+    await showBrowser(page, hasBrowser);
+    await expectReadable(main.getByText(/^worker-\d$/), main.locator('[data-key*="/default/"] text'));
+  }
 });
 
 test('the canary’s failures are readable beside the browser @sweep', async ({ page }) => {

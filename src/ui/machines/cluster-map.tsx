@@ -8,6 +8,7 @@ import { useIsFirstScreen } from '../examples/opening.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { HEADING, layoutOf, scaleFor, type Layout, type Size } from '../stores/map-layout.ts';
+import { useLayout as usePageLayout } from '../widgets/panes/frame-store.ts';
 import { isPhoneNow } from '../widgets/panes/phone.ts';
 import { moveCamera, useLens, usePaneSize } from './camera.ts';
 import { Consequence } from './consequence.tsx';
@@ -90,6 +91,7 @@ function useLayout({ view, waiting }: Shown, width: number, height: number, isUp
   );
   const hasCloudController = useRunState((state) => state.hasCloud) || runsCloudController;
   const hasLoadBalancer = useTrace(({ model }) => loadBalancersOf(model.world).length > 0);
+  const isPresented = usePageLayout() === 'present' && !isUpright;
   const hasPendingPods = isUpright && waiting.length > 0;
   const hosts = controls
     .flatMap(({ machine, pods }) => (pods.every((pod) => isSystem(pod.namespace)) ? [] : machine.name))
@@ -99,10 +101,11 @@ function useLayout({ view, waiting }: Shown, width: number, height: number, isUp
       hasCloudController,
       hasLoadBalancer,
       hasPendingPods,
+      isPresented,
       hosting: hosts === '' ? [] : hosts.split(','),
     };
     return layoutOf(machines, { width: Math.floor(width), height: Math.floor(height), isUpright, ...parts });
-  }, [machines, width, height, isUpright, hasCloudController, hasLoadBalancer, hasPendingPods, hosts]);
+  }, [machines, width, height, isUpright, hasCloudController, hasLoadBalancer, hasPendingPods, isPresented, hosts]);
 }
 
 type ZoomedProps = ComponentProps<typeof Scene> & { size: Size; toolbar: (reset: ReactNode) => ReactNode };

@@ -62,13 +62,16 @@ export interface PodLine {
 /** The average width of a character, as a share of the font size. */
 const CHARACTER = 0.57;
 const MIN_FONT = 9;
-/** For Present, where the map's scale makes this more than 20 px at 1280×720. */
-const LARGE_FONT = 18;
 /** Controllers end a Pod's name with five random characters. */
 const SUFFIX = /-([a-z0-9]{5})$/;
 
 /** The workload, and below it the Pod's status if that is news, or else the end of its name. A low tile has one line. */
-export function podLines({ pod, width, height }: PodPlace, marks: PodMarks, hold?: string, isLarge = false): PodLine[] {
+export function podLines(
+  { pod, width, height }: PodPlace,
+  marks: PodMarks,
+  hold?: string,
+  largeFont?: number,
+): PodLine[] {
   const room = width - 6;
   const line = (text: string, size: number, isMono = false): PodLine => {
     const fitted = Math.max(MIN_FONT, Math.min(size, room / text.length / CHARACTER));
@@ -78,10 +81,10 @@ export function podLines({ pod, width, height }: PodPlace, marks: PodMarks, hold
   const suffix = pod.name === pod.owner ? undefined : SUFFIX.exec(pod.name)?.[1];
   const name = abbreviated(pod.name, Math.floor(room / 11 / CHARACTER));
   const short = name.startsWith('…') ? pod.owner : name;
-  if (isLarge && height >= LARGE_FONT + 4) {
-    const own = line(news ?? suffix ?? pod.name, LARGE_FONT, news === undefined && suffix !== undefined);
-    const hasSecondLine = height >= 2 * LARGE_FONT + 4 && (news ?? suffix) !== undefined;
-    return hasSecondLine ? [line(news === undefined ? pod.owner : (suffix ?? pod.name), LARGE_FONT), own] : [own];
+  if (largeFont !== undefined && height >= largeFont + 4) {
+    const own = line(news ?? suffix ?? pod.name, largeFont, news === undefined && suffix !== undefined);
+    const hasSecondLine = height >= 2 * largeFont + 4 && (news ?? suffix) !== undefined;
+    return hasSecondLine ? [line(news === undefined ? pod.owner : (suffix ?? pod.name), largeFont), own] : [own];
   }
   if (height < 27) {
     const both = `${pod.owner} ${news}`;

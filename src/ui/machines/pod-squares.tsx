@@ -7,7 +7,6 @@ import { statusText, type ShownPod } from '../selectors/pod-status.ts';
 import { useIsAnswering } from '../session/use-browser.ts';
 import { useRun } from '../session/use-run.ts';
 import type { Box } from '../stores/map-layout.ts';
-import { useLayout } from '../widgets/panes/frame-store.ts';
 import { boxStyle, type Marks } from './marks.ts';
 import { podLines, type PodGrid, type PodPlace } from './pod-grid.ts';
 import { PodMark } from './pod-mark.tsx';
@@ -20,6 +19,8 @@ export interface PodLook {
   readonly chosen: ReadonlySet<string>;
   /** In Belief: uids whose state is older than what is true. */
   readonly stale?: ReadonlySet<string> | undefined;
+  /** In Present: the size of names, in map units. */
+  readonly largeFont?: number | undefined;
 }
 
 interface Props extends Marks {
@@ -38,7 +39,6 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
   const run = useRun();
   const { world } = run.trace.getState().model;
   const { places, caption, hasNames } = grid;
-  const isLarge = useLayout() === 'present';
   if (places[0] === undefined) return null;
   if (places[0].width < MIN_TARGET) return <Specks places={places} chosen={look.chosen} />;
   const pods = places.map(({ pod }) => pod);
@@ -58,7 +58,7 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
               place={place}
               host={host}
               hasName={hasNames}
-              isLarge={isLarge}
+              largeFont={look.largeFont}
               words={look.words}
               hold={held?.[uid]}
               colour={colourOf(world, revision)}
@@ -86,7 +86,7 @@ interface SquareProps {
   readonly place: PodPlace;
   readonly host: string;
   readonly hasName: boolean;
-  readonly isLarge: boolean;
+  readonly largeFont: number | undefined;
   readonly words: PodMarks;
   readonly hold: string | undefined;
   readonly colour: number;
@@ -99,12 +99,12 @@ interface SquareProps {
 function looksSame(a: SquareProps, b: SquareProps): boolean {
   const lookOf = ({ place: { pod, x, y, width, height }, hold, colour, frame, isStale }: SquareProps): string =>
     [pod.key, pod.shape, pod.status, pod.old, pod.standIn, x, y, width, height, hold, colour, frame, isStale].join();
-  return a.words === b.words && a.isLarge === b.isLarge && lookOf(a) === lookOf(b);
+  return a.words === b.words && a.largeFont === b.largeFont && lookOf(a) === lookOf(b);
 }
 
 const Square = memo(function Square({
   place,
-  isLarge,
+  largeFont,
   host,
   hasName,
   words,
@@ -114,12 +114,12 @@ const Square = memo(function Square({
   isStale,
 }: SquareProps) {
   const { pod, x, y, width, height } = place;
-  const lines = hasName ? podLines(place, words, hold, isLarge) : [];
+  const lines = hasName ? podLines(place, words, hold, largeFont) : [];
   const title = podTitle(pod, words, hold);
   // Voice control finds a Pod by its visible text. If that is shortened, the full name becomes the description.
   const visible = lines.map(({ text }) => text).join(' ');
   const isShortened = !title.replace(':', '').includes(visible);
-  const lineHeight = Math.min(isLarge ? 19 : 15, height / 2 - 1);
+  const lineHeight = Math.min((largeFont ?? 14) + 1, height / 2 - 1);
   const isAnswering = useIsAnswering(pod.uid);
   return (
     <g

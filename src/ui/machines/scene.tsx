@@ -31,6 +31,9 @@ import { isOnMap, usedLinks } from './used-links.ts';
 import { WaitingPods } from './waiting-pods.tsx';
 import { Wires } from './wires.tsx';
 
+/** At least 20 px on the screen, up to the size that a card's title has room for. */
+const largeFontAt = (scale: number): number => Math.min(22, Math.max(18, Math.ceil(20 / scale)));
+
 interface Props {
   readonly layout: Layout;
   readonly shown: Shown;
@@ -56,7 +59,11 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
   const isVeiled = veil === 'exercise';
   const isBelief = stale !== undefined;
   const chosen = useChosenPods();
-  const look = useMemo(() => ({ words: isBelief ? API_MARKS : REAL_MARKS, chosen, stale }), [isBelief, chosen, stale]);
+  const largeFont = layout.options.isPresented ? largeFontAt(scale) : undefined;
+  const look = useMemo(
+    () => ({ words: isBelief ? API_MARKS : REAL_MARKS, chosen, stale, largeFont }),
+    [isBelief, chosen, stale, largeFont],
+  );
   const readCuts = useMemo(() => stable(({ model }: TraceState) => cutsOf(model.world.faults.values())), []);
   const cuts = useDerived(readCuts, ['faults']);
   // A component knows objects. It doesn't see the traffic.
@@ -81,7 +88,12 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
   const handlers = useTargets(useInvites() && options.isUpright === true);
   const cloud = view.get('cloud');
   return (
-    <div className={css.scene} style={{ width, height, scale }} data-belief={isBelief || undefined} {...handlers}>
+    <div
+      className={css.scene}
+      style={{ width, height, scale, ...(largeFont && { '--large-font': `${largeFont}px` }) }}
+      data-belief={isBelief || undefined}
+      {...handlers}
+    >
       <h2 className={css.heading} style={{ left: table.x, top: table.y - HEADING }}>
         Control plane
       </h2>

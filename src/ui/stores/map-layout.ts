@@ -31,6 +31,8 @@ export type Path = readonly Point[];
 export interface LayoutOptions extends Size {
   /** For a phone: the three areas stand below each other, and the map is as high as they need. */
   readonly isUpright?: boolean;
+  /** In Present, cards and rows grow to fill a high pane. */
+  readonly isPresented?: boolean;
   readonly hasCloudController?: boolean;
   /** A Service has a load balancer in the cloud. */
   readonly hasLoadBalancer?: boolean;
@@ -102,12 +104,15 @@ const SITE = 88;
 const MIN_CARD = 300;
 const ROOMY_CARD = 420;
 const MAX_COLUMN = 82;
-const MAX_CARD = { width: 720, height: 116 };
+const MAX_CARD_WIDTH = 720;
+const MAX_HEIGHTS = { usual: { card: 116, row: 56 }, presented: { card: 190, row: 84 } };
 /** Between the cards and the sites outside, for the visitors' traffic. */
 const FAN = 56;
 const MIN_HEIGHT = 244;
 const MIN_ROW = 28;
 const UPRIGHT_WIDTH = 374;
+
+const maxHeights = ({ isPresented }: LayoutOptions) => MAX_HEIGHTS[isPresented ? 'presented' : 'usual'];
 
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
 
@@ -149,7 +154,7 @@ export function layoutOf(machines: Group, options: LayoutOptions): Layout {
   const hosting = machines.filter(({ name }) => options.hosting?.includes(name));
   const nodes = [...withRole(machines, 'worker'), ...hosting];
   const { sites, ...areas } = (options.isUpright ? uprightAreas : wideAreas)(machines, slotCount(nodes), options);
-  const grid = gridOf(nodes, areas.nodes, zonesIn(machines));
+  const grid = gridOf(nodes, areas.nodes, zonesIn(machines), maxHeights(options).card);
   const places = new Map(grid.cards);
   for (const column of areas.table.columns) places.set(column.machine.name, column);
   for (const machine of machines) {
@@ -179,11 +184,11 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
   const isInLine = width - left > 700;
   const outside = isInLine ? SITE + 20 + 104 : SITE;
   const nodes = { x: left, y: HEADING, height: bottom - HEADING, width: 0 };
-  nodes.width = Math.min(MAX_CARD.width, width - left - MARGIN - outside - FAN - (isInLine ? 16 : 0));
+  nodes.width = Math.min(MAX_CARD_WIDTH, width - left - MARGIN - outside - FAN - (isInLine ? 16 : 0));
   const sitesLeft = left + nodes.width + FAN + (isInLine ? 16 : 0);
   const registry = { x: sitesLeft + outside - SITE, y: bottom - 26, width: SITE, height: 26 };
   const cloud = { ...registry, y: registry.y - 32 };
-  const used = Math.max(isInLine ? 112 : 284, Math.min(nodes.height, count * (MAX_CARD.height + 10) - 10));
+  const used = Math.max(isInLine ? 112 : 284, Math.min(nodes.height, count * (maxHeights(options).card + 10) - 10));
   const centre = Math.min(HEADING + used / 2, cloud.y - (isInLine ? 64 : 26));
   const entrance = { x: sitesLeft, y: centre - 20, width: SITE, height: 40 };
   const internet = isInLine
@@ -265,7 +270,7 @@ function tableOf(machines: Group, top: number, bottom: number, options: LayoutOp
   const room = bottom - top - header - ADD_ON_ROW;
   // The API servers get extra room above and below, because every wire ends there.
   const aisle = room / programs.length > 40 ? 10 : 5;
-  const rowHeight = Math.min(56, Math.floor((room - 2 * aisle) / programs.length));
+  const rowHeight = Math.min(maxHeights(options).row, Math.floor((room - 2 * aisle) / programs.length));
   const height = header + programs.length * rowHeight + 2 * aisle + ADD_ON_ROW;
   // Spare width goes to the columns, so that their wires stand clear of their edges.
   const beside = options.isUpright ? MARGIN : MIDDLE + ROOMY_CARD + FAN + SITE + MARGIN;
@@ -294,7 +299,12 @@ function tableOf(machines: Group, top: number, bottom: number, options: LayoutOp
 const BAND = 18;
 
 /** One column of cards for as long as they can be read, and then tiles. Zones lie below each other, because a zone fails as a whole. */
-function gridOf(nodes: Group, area: Box, zones: readonly string[]): Pick<Layout, 'cards' | 'columns' | 'bands'> {
+function gridOf(
+  nodes: Group,
+  area: Box,
+  zones: readonly string[],
+  maxHeight: number,
+): Pick<Layout, 'cards' | 'columns' | 'bands'> {
   const hasZones = zones.length > 1;
   const groups = hasZones ? zones.map((name) => nodes.filter(({ zone }) => zone === name)) : [nodes];
   const slots = groups.map(slotCount);
@@ -307,7 +317,7 @@ function gridOf(nodes: Group, area: Box, zones: readonly string[]): Pick<Layout,
     do columns++;
     while (width / (columns + 1) / 3 > area.height / rowsWith(columns));
   }
-  const pitch = Math.min(MAX_CARD.height + 10, area.height / Math.max(1, rowsWith(columns)));
+  const pitch = Math.min(maxHeight + 10, area.height / Math.max(1, rowsWith(columns)));
   const gap = pitch > 100 ? 10 : pitch > 50 ? 6 : pitch > 20 ? 3 : 1;
   const step = { x: (width + gap) / columns, y: pitch + gap / Math.max(1, rowsWith(columns)) };
   const snap = pitch > 20 ? Math.floor : Number;
