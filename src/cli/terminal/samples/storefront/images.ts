@@ -3,7 +3,7 @@
 const indented = (text: string): string => text.replace(/^/gm, '      ');
 
 /** Its sizes follow the pane, so the page needs no scrolling in any layout. */
-const styleOf = (colour: string): string => `body { margin: 0; font: min(5vw, 6vh)/1.2 sans-serif; }
+const styleOf = (colour: string): string => `body { margin: 0; font: clamp(15px, 6vh, 5vw)/1.2 sans-serif; }
 h1 { margin: 0; padding: 5vh 5vw; font-size: 2.2em; color: white; background: ${colour}; }
 p, form { margin: 3.5vh 5vw; overflow-wrap: anywhere; }
 b { display: block; font-size: 1.15em; }
