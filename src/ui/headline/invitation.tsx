@@ -39,6 +39,8 @@ export function Invitation(): ReactNode {
   const [usesKeyboard, setUsesKeyboard] = useState(false);
   useEffect(() => {
     const listener = (): void => {
+      // A tap on one of the phone's tabs gives it a visible focus too.
+      if (matchMedia('(pointer: coarse)').matches) return;
       if (document.activeElement?.matches(':focus-visible:not(input, textarea)')) setUsesKeyboard(true);
     };
     addEventListener('focusin', listener);
