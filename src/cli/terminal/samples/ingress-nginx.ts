@@ -29,9 +29,13 @@ subjects:
 
 /**
  * The objects of ingress-nginx's deploy/static/provider/{baremetal,cloud}/deploy.yaml, without its admission webhook. `machine`: the
- * controller runs there and gets its ports 80 and 443, and its class is the default, as in minikube.
+ * controller runs there and gets its ports 80 and 443, as in minikube.
  */
-export function ingressNginxYaml(provider: 'baremetal' | 'cloud', machine?: string): string {
+export function ingressNginxYaml(
+  provider: 'baremetal' | 'cloud',
+  machine?: string,
+  { isDefaultClass = false } = {},
+): string {
   const isCloud = provider === 'cloud';
   const rbac = 'rbac.authorization.k8s.io/v1';
   const name = 'ingress-nginx-controller';
@@ -152,7 +156,7 @@ ${machine === undefined ? '' : '          hostPort: 443\n'}        lifecycle:
             type: RuntimeDefault
 `,
     head('networking.k8s.io/v1', 'IngressClass', 'nginx'),
-    machine === undefined ? '' : '  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"\n',
+    isDefaultClass ? '  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"\n' : '',
     'spec:\n  controller: k8s.io/ingress-nginx\n',
   ].join('');
 }
