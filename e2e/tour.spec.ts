@@ -46,7 +46,7 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
   for (const text of ['No ReplicaSet yet', 'no node checked yet', 'No sandbox', '✓✗✗✗', 'Eviction in'])
     expect(seen.join()).toContain(text);
   expect(narrated.filter((text) => text.startsWith('Make a prediction'))).toHaveLength(4);
-  expect(narrated.join()).toMatch(/Add-ons[^]*higher than its revision[^]*CoreDNS[^]*cloud controller/);
+  expect(narrated.join()).toMatch(/Add-ons[^]*higher than the Deployment’s revision[^]*CoreDNS[^]*cloud controller/);
   const commit = narrated.findIndex((text) => text.includes('The leader commits'));
   expect(narrated[commit]).toContain(seen[commit]?.includes('3 of 3') ? 'all 3 were quick' : 'doesn’t wait');
   expect(seen.join()).toMatch(/Load balancer\s+the cloud load balancer/);
