@@ -175,6 +175,14 @@ async function canary(studio) {
   await studio.picture('canary');
 }
 
+async function browser(studio) {
+  await studio.open('example=rolling-update&controlPlanes=1');
+  await studio.page.getByRole('tab', { name: 'Present' }).click();
+  await studio.press('Roll out 2.0');
+  await studio.pass(13);
+  await studio.picture('browser');
+}
+
 async function poll(studio) {
   await studio.open('example=opening');
   await studio.pass(25);
@@ -320,6 +328,7 @@ export const SCENES = {
       ([name, play]) => [name, { play }],
     ),
   ),
+  browser: { play: browser },
   exam: { play: exam },
   'exam-review': { play: examReview },
   builder: { play: builder },
