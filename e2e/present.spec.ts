@@ -90,6 +90,9 @@ test('a rollout and a fault are readable from the back row, also beside the brow
   const chip = page.getByRole('region', { name: 'active faults' }).getByText('cp-1 is powered off');
   await expectReadable(chip, strip.getByText(/^API/).first());
 
+  await inject(page, 'slow-disk worker-1 100ms');
+  await passTimeUntil(page.getByRole('region', { name: 'active faults' }).getByRole('button', { name: '2 faults' }));
+
   await page.getByRole('tab', { name: 'Machines' }).click();
   for (const hasBrowser of [true, false]) {
     await showBrowser(page, hasBrowser);

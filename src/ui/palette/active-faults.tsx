@@ -2,15 +2,16 @@ import type { ReactNode } from 'react';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import type { Command } from '../commands/registry.ts';
-import { useIsUntouched } from '../session/use-run.ts';
+import { useIsUntouched, useView } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
+import { useLayout } from '../widgets/panes/frame-store.ts';
 import { HEAL_ALL } from './palette-commands.ts';
 import css from './palette.module.css';
 
-/** More faults share a menu. */
-const MAX_SHOWN = 2;
+/** More faults share a menu. Beside the browser, Present has room for only one of its large chips. */
+const MAX_SHOWN = { usual: 2, narrow: 1 };
 
 const RemovedParts = late(async () => (await import('../builder/removed-parts.tsx')).RemovedParts);
 
@@ -27,6 +28,8 @@ export function ActiveFaults(): ReactNode {
 
 function Repairs({ putBacks }: { readonly putBacks: readonly Command[] }): ReactNode {
   const world = useWorld('faults');
+  const hasBrowser = useView((view) => view.browser === true);
+  const isNarrow = useLayout() === 'present' && hasBrowser;
   const heals = [...world.faults.values()].map(({ id, text }): Command => ({
     name: `Heal: ${text}`,
     hint: `${text}. Click to heal it`,
@@ -37,7 +40,7 @@ function Repairs({ putBacks }: { readonly putBacks: readonly Command[] }): React
   if (useVeil() === 'exercise' || repairs.length === 0) return null;
   return (
     <section className={css.active} aria-label="active faults">
-      {repairs.length <= MAX_SHOWN ? (
+      {repairs.length <= MAX_SHOWN[isNarrow ? 'narrow' : 'usual'] ? (
         repairs.map((repair, i) => (
           <CommandButton key={i} command={repair} className={css.broken} aria-label={repair.name}>
             <b style={{ order: 1 }}>{heals.includes(repair) ? 'Heal' : 'Put back'}</b> <span>{repair.label}</span>
