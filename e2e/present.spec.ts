@@ -104,6 +104,8 @@ test('the canary’s failures are readable beside the browser @sweep', async ({ 
   await present(page, 'canary');
   await showBrowser(page, true);
   await takeStep(page, /Break/);
+  await passTimeUntil(page.getByRole('main').getByText(/Container\s*Creating/), 0.1);
+  await expectReadable(...essentials(page));
   const failed = page.locator('[data-share]').getByText(/\d+ failed/);
   await passTimeUntil(failed, 2);
   await expectReadable(...essentials(page), failed);
