@@ -25,8 +25,8 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await expect(line).toContainText('Drag Power off onto worker-2.');
   await expect(page.getByRole('tab', { name: 'Machines' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByRole('group', { name: 'requests' })).toHaveText('100% served');
-  const shop = page.getByRole('complementary', { name: 'browser' }).frameLocator('iframe');
-  await expect(shop.getByRole('heading')).toHaveText('The Shop 1.0');
+  const browser = page.getByRole('complementary', { name: 'browser' });
+  await expect(browser.frameLocator('iframe').getByRole('heading')).toHaveText('The Shop 1.0');
   expect(JSON.stringify((await beforeBrowser)?.inputs)).toContain('visit http://');
   const bytes = [...requested].reduce((sum, path) => sum + gzipSync(readFileSync(`dist${path}`)).length, 0);
   console.log(`Until the shop is serving: ${requested.size} requests, ${bytes} bytes with gzip`);
@@ -35,14 +35,18 @@ test('an address without parameters opens a shop with visitors and one invitatio
   const log = page.getByRole('region', { name: 'etcd log' });
   await expect(log).toContainText('Deployment shop 6 available');
   await expect(log.getByRole('row').filter({ hasNotText: 'shop' })).toHaveCount(0);
-  const words = await visibleWords(page);
+  const words = await visibleWords(page.locator('body'));
+  const browserWords = await visibleWords(browser);
   expect(words).toEqual(expect.arrayContaining(['Kubarium', 'worker-2.', 'service/shop', 'available']));
-  expect(words.length, words.join(' ')).toBeLessThanOrEqual(182);
+  expect(words.length - browserWords.length, words.join(' ')).toBeLessThanOrEqual(170);
+  expect(browserWords.length, browserWords.join(' ')).toBeLessThanOrEqual(10);
   expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(400);
   const controls = page.locator(
     ':is(button, a, input, select, [role=slider]):visible:not(main *, .xterm *, #timeline-tools *, [aria-label=browser] *)',
   );
   expect(await controls.count()).toBeLessThanOrEqual(32);
+  const browserControls = browser.locator(':is(button, a, input, select):visible:not([aria-label="Recent loads"] *)');
+  expect(await browserControls.count()).toBeLessThanOrEqual(6);
   await pauseRun(page);
   await page.locator('[data-target="machine:worker-2"]').focus();
   await page.keyboard.press('o');

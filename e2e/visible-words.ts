@@ -1,8 +1,8 @@
-import type { Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 
 /** The words that a reader can see. A word is a run of text without spaces that has a letter. */
-export function visibleWords(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
+export function visibleWords(root: Locator): Promise<string[]> {
+  return root.evaluate((root) => {
     /** At least half of the word's height is inside the window and every ancestor that clips its content. */
     const isInView = (word: DOMRect, parent: Element): boolean => {
       const middle = word.top + word.height / 2;
@@ -15,7 +15,7 @@ export function visibleWords(page: Page): Promise<string[]> {
       return word.width > 0;
     };
     const words: string[] = [];
-    const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     const range = document.createRange();
     let previous: DOMRect | undefined;
     for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
