@@ -70,6 +70,8 @@ test('a learner plays the lesson on a canary release @sweep', async ({ page }) =
     await page.evaluate(() => window.kubarium.session()?.setSpeed(10));
     await lesson.waitFor('reveal');
     await picture(page, `lesson-${step}-after`);
+    await expect(page.locator('[data-card="route"]')).toBeInViewport({ ratio: 0.95 });
+    await expect(page.getByRole('region', { name: 'Deployment shop-v2' })).toBeInViewport({ ratio: 0.95 });
     if (step < 4) await lesson.press('Next');
   }
   await expect(page.locator('[data-share="shop-v1"]')).toContainText('0 % got 0 of');

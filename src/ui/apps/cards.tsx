@@ -30,10 +30,11 @@ export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
   const cardsAt = (row: string, j: number): Card[] =>
     cards.filter((card) => card.row === row && lanes[j]?.includes(card.kind));
   const isFree = (row: string, j: number): boolean => cardsAt(row, j).length === 0;
+  const hasRouteInOnlyLane = lanes.length === 1 && cards.some(({ kind }) => kind === 'route' || kind === 'ingress');
   return order.flatMap((row, i) =>
     lanes.map((lane, j) => {
-      // Large cards would stretch the row beside them, so a lane with several kinds of cards takes the whole height.
-      const isWhole = isLarge && lane.length > 1;
+      // Large or many cards would stretch the row beside them, so their lane takes the whole height.
+      const isWhole = (isLarge || hasRouteInOnlyLane) && lane.length > 1;
       if (isWhole && i > 0) return null;
       const own = isWhole
         ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind)))

@@ -63,6 +63,12 @@ describe('frameOf', () => {
     expect(widths.map(replacesMap)).toEqual([true, false]);
   });
 
+  test('gives the map more height when it lies between a lesson and the browser', () => {
+    const dockOf = (scene: Scene) => frameOf(PROJECTOR, NO_CHOICE, scene).dock.size;
+    expect(dockOf({ ...LESSON, hasBrowser: true })).toBeLessThan(dockOf(LESSON) - 5);
+    expect(dockOf({ ...LESSON, hasBrowser: true, side: 'editor' })).toBe(dockOf(LESSON));
+  });
+
   test('takes no width from the editor for the browser', () => {
     const editing: Scene = { ...LESSON, side: 'editor' };
     const { browser, editor } = frameOf(PROJECTOR, NO_CHOICE, { ...editing, hasBrowser: true });

@@ -104,9 +104,11 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
   const isAboveDock = isWork && needsWidth && browser.taken > 0 && !inspector.open;
   const isTall = (isWork && !isAboveDock) || isStacked({ inspector, browser });
   const dockWidth = isTall ? rest - inspector.taken - browser.taken : rest;
+  // Between a lesson and the browser, the map is so narrow that its cards stand above each other.
+  const isMapNarrow = (hasLesson && browser.open) || replacesMap({ browser });
   // The picture keeps the larger part of any further height.
   const workHeight =
-    (scene.hasTallPicture || replacesMap({ browser })) && side !== 'editor'
+    (scene.hasTallPicture || isMapNarrow) && side !== 'editor'
       ? height * 0.28
       : Math.max(Math.min(WORK_DOCK, height / 2), height * 0.44);
   const dockHeight = isWork ? workHeight : Math.max(height / (needsHeight ? 3 : 5), 9 + (height - 45) * 0.4);
