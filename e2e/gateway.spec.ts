@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { LessonPage } from './lesson-page.ts';
-import { passTime } from './session.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
 
@@ -31,7 +31,8 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await steps.getByRole('button', { name: 'Break shop-v2' }).click();
   const later = async () => (await passTime(page, 10), share('shop-v2').textContent());
   await expect.poll(later).toContain('got 10 of 100 · 10 failed');
-  await expect(card('visitors')).toContainText('error 500');
+  // The card only names a recent failure, and the canary's last requests may have been the browser's.
+  await passTimeUntil(card('visitors').getByText('error 500'));
   await new LessonPage(page).type('kubectl scale deployment/shop-v2 --replicas=0', false);
   await expect.poll(later).toContain('got 0 of 100 · 10 failed');
   await expect(story).toContainText('Service shop-v2 has no ready endpoints');
