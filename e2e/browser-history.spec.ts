@@ -42,6 +42,7 @@ test('Why? explains a failed load, Undo brings the page back despite reloads, an
 
   await button(page, 'Undo').click();
   await expect(page.getByText(/before: fault power-off worker-1/).first()).toBeVisible();
+  await page.waitForFunction(() => window.kubarium.session() !== undefined);
   await expect(pageOf(page)).toContainText('Welcome to nginx');
   const before = await cellsOf(page);
   await passTime(page, 3);
