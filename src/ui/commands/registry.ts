@@ -19,6 +19,10 @@ export interface Command {
   readonly icon?: IconName;
   /** The tooltip. */
   readonly hint?: string;
+  /** A second line in its menu entry. */
+  readonly description?: string;
+  /** Makes its menu entry a checkbox. */
+  isChecked?({ page, run }: CommandContext): boolean;
   /** Users can drag it out of a menu. */
   drag?({ page, run }: CommandContext, event: PointerEvent<HTMLElement>): void;
   /** In the form of `keyOf`. */

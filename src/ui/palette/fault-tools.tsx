@@ -10,6 +10,7 @@ import { ActiveFaults } from './active-faults.tsx';
 import { disarm, startFaultDrag } from './fault-drag.ts';
 import { ADD_COMMANDS, faultCommand, showAllFaults, useShowsAllFaults } from './palette-commands.ts';
 import css from './palette.module.css';
+import { SURPRISES } from './surprises.ts';
 
 /** Power off comes first, because a newcomer drags it first. */
 const COMMON = FAULTS.filter(({ common }) => common).reverse();
@@ -40,7 +41,7 @@ export function FaultTools(): ReactNode {
         <CommandMenu
           label="More faults"
           className={css.pill}
-          groups={[...all, isPhone ? ADD_COMMANDS : [showAllFaults(!showsAll)]]}
+          groups={[...all, SURPRISES, isPhone ? ADD_COMMANDS : [showAllFaults(!showsAll)]]}
         >
           {isPhone ? 'Faults' : 'More'}
         </CommandMenu>

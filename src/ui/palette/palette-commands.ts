@@ -4,6 +4,7 @@ import type { Command } from '../commands/registry.ts';
 import { FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { applyFault, armFault, disarm, keyboardTarget, startFaultDrag } from './fault-drag.ts';
+import { SURPRISES } from './surprises.ts';
 import { commandsOf, WORKLOADS } from './workloads.ts';
 
 export const HEAL_ALL: Command = {
@@ -85,5 +86,6 @@ export const PALETTE_COMMANDS: readonly Command[] = [
   ...FAULTS.map(faultCommand),
   APPLY_FAULT,
   HEAL_ALL,
+  ...SURPRISES,
   ...ADD_COMMANDS,
 ];
