@@ -4,7 +4,7 @@ import { SECOND } from '../../sim/env.ts';
 import { announce } from '../base/announce.ts';
 import { useBrowser } from '../session/use-browser.ts';
 import { useIsUntouched, useRun, useTrace } from '../session/use-run.ts';
-import { useGuide } from '../stores/guide.ts';
+import { useHidesCluster, useVeil } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
 import app from '../widgets/app.module.css';
 import { AddressBar } from './address-bar.tsx';
@@ -25,7 +25,8 @@ const SLOW_LOAD = 0.5 * SECOND;
 /** The laptop's browser. It only shows the program's notes and sends it inputs. */
 export function Browser({ isPlain = false }: BrowserProps): ReactNode {
   const browser = useBrowser();
-  const isVeiled = useGuide(({ veil, hidesCluster }) => hidesCluster === true || (veil ?? 'future') !== 'future');
+  const veil = useVeil() ?? 'future';
+  const isVeiled = useHidesCluster() || veil !== 'future';
   const canExplain = !isPlain && !isVeiled;
   useSpokenLoads(browser);
   return (

@@ -19,13 +19,19 @@ export interface Guide {
    * `symptoms`: the builder says what doesn't work, but not which part is missing.
    */
   readonly veil?: 'future' | 'prediction' | 'exercise' | 'symptoms' | undefined;
+  /** The shown run has an unsolved mystery, which hides as much as an exercise does. */
+  readonly hasMystery?: boolean;
   /** In the builder's rounds, the terminal is the only view of the cluster. */
   readonly hidesCluster?: boolean;
 }
 
 export const useGuide = create<Guide>()(() => ({ isOpen: false, inspects: false }));
 
-export const useVeil = (): Guide['veil'] => useGuide((guide) => guide.veil);
+const effectiveVeil = ({ veil, hasMystery }: Guide): Guide['veil'] => (hasMystery ? 'exercise' : veil);
+
+export const useVeil = (): Guide['veil'] => useGuide(effectiveVeil);
+
+export const currentVeil = (): Guide['veil'] => effectiveVeil(useGuide.getState());
 
 export const useHidesCluster = (): boolean => useGuide((guide) => guide.hidesCluster === true);
 

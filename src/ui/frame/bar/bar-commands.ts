@@ -3,7 +3,7 @@ import { opens, type Command } from '../../commands/registry.ts';
 import { BUILD } from '../../examples/build-command.ts';
 import { TOUR } from '../../examples/tour-command.ts';
 import { JOURNEYS, startFollowing } from '../../follow/open.ts';
-import { useGuide } from '../../stores/guide.ts';
+import { currentVeil } from '../../stores/guide.ts';
 import { optionsOf } from '../../session/options.ts';
 import { ask } from '../../widgets/panes/ask.ts';
 import { singleFile } from '../../base/single-file.ts';
@@ -46,7 +46,7 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
     BUILD,
     {
       name: JOURNEYS.request,
-      applies: () => useGuide.getState().veil === undefined,
+      applies: () => currentVeil() === undefined,
       act: ({ run }) => startFollowing(run, { kind: 'request' }),
     },
     { name: 'Questions', act: ({ run }) => ask(run, { kind: 'run' }) },
