@@ -129,6 +129,8 @@ function importErrors(path: string, text: string): string[] {
     const to = layer(relative(src, normalize(join(dirname(path), match[1] ?? ''))));
     const allowed = mayImport[from] ?? mayImport[rule(from)] ?? [];
     if (to === from || allowed.includes(to) || allowed.includes(rule(to))) continue;
+    // Faults take kubectl's label selectors.
+    if (path.endsWith(join('faults', 'pod-target.ts')) && match[1] === '../../api/selector.ts') continue;
     // Helpers of tests may boot a cluster and build the page's model, as tests may.
     if (path.endsWith('.testing.ts') && [...READERS, 'builder'].includes(from)) continue;
     errors.push(`${relative(src, path)}: ${from} must not import ${to} (${match[1] ?? ''})`);

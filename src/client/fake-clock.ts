@@ -93,6 +93,7 @@ export function createFakeClock(name = 'test', epoch: Micros = 1_763_817_600_000
       return loaded;
     },
     trace: (note) => notes.push(note),
+    publish: () => undefined,
     cause: () => ambient,
     because,
     step: textOf,

@@ -1,4 +1,5 @@
 import type { ProcessId, Signal } from './basics.ts';
+import type { Scope } from './fault-scope.ts';
 
 /**
  * An action that can be a cause. The trace keeps each one under an id, and messages and writes carry that id. This module is the
@@ -22,6 +23,9 @@ export type PersonAction =
       readonly targets: readonly string[];
       /** The state that the fault describes: "worker-1 is powered off". */
       readonly text: string;
+      readonly scope?: Scope;
+      /** Nobody healed it: its duration ran out. */
+      readonly expired?: true;
     }
   | { readonly by: 'signal'; readonly signal: Signal; readonly process: ProcessId }
   /** Text for a process. The process that reads it usually records a more precise action. */
@@ -91,6 +95,7 @@ export function sentenceOf(action: Action, about?: ObjectName): Sentence {
     case 'client':
       return { who: 'you', does: requestText(action, about) };
     case 'fault':
+      if (action.expired) return { who: 'the fault', does: `"${action.text}" ended` };
       return { who: 'you', does: faultText(action) };
     case 'signal':
       return { who: 'you', does: `sent ${action.signal} to ${action.process}` };

@@ -77,6 +77,8 @@ function addEffect(effect: Exclude<Effect, { kind: 'note' | 'step' | 'join' | 'c
       return hash.text(JSON.stringify(effect.order));
     case 'restore':
       return hash.text(changesText(effect.changes));
+    case 'directory':
+      return hash.number(effect.change.revision);
     case 'track':
       return hash.number(effect.max);
     case 'route':

@@ -1,3 +1,4 @@
+import type { DirectoryChange } from './directory.ts';
 import type { DiskSpace } from './disk-space.ts';
 import type { Action } from './action.ts';
 import type {
@@ -119,6 +120,8 @@ export interface Env {
 
   /** Records a component's internal state for the trace. Components never read it. */
   trace(note: TraceNote): void;
+  /** Tells the kernel about API objects, so that faults can be aimed at them. No process can read them back. */
+  publish(change: DirectoryChange): void;
   /** Id of the present event's cause, if known. All messages and writes carry it. */
   cause(): string | undefined;
   /** Runs `action` with another cause, such as the cause of a queued item. */

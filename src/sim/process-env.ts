@@ -126,6 +126,9 @@ export function createEnv(
     trace(note) {
       if (!state.dead && host.observed()) state.effects.push({ kind: 'note', note, cause: state.cause });
     },
+    publish(change) {
+      if (!state.dead) state.effects.push({ kind: 'directory', change });
+    },
     cause: () => state.cause,
     because(cause, action) {
       const outer = state.cause;

@@ -1,3 +1,4 @@
+import type { FaultFacts, FaultHit } from './fault-scope.ts';
 import type { Action } from './action.ts';
 import type { IpRoute, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './basics.ts';
 import type { BrowserNote } from './browser-notes.ts';
@@ -115,6 +116,8 @@ export type KernelRecord =
       readonly packet: number;
       readonly where: readonly [string, string];
       readonly why: DropReason;
+      /** The ID of the fault on Pods that dropped it. The link between the two hosts works. */
+      readonly fault?: string;
       /** The conntrack table that was full. */
       readonly table?: TrackingLimit;
       readonly retryAt?: Micros;
@@ -135,7 +138,8 @@ export type KernelRecord =
     }
   /** Several causes led to the same piece of work, which has `id` as its cause. */
   | { readonly kind: 'join'; readonly id: string; readonly causes: readonly string[] }
-  | {
+  | FaultHit
+  | (Partial<FaultFacts> & {
       readonly kind: 'fault';
       readonly id: string;
       readonly command: string;
@@ -146,7 +150,9 @@ export type KernelRecord =
       /** It is there until it is healed. */
       readonly lasts?: true;
       readonly outage?: Outage;
-    }
+      /** A record with the same ID and the new size follows. */
+      readonly resized?: true;
+    })
   | LoadRecord
   /** A file that sets a machine up was there at the first boot, or has been written or removed. */
   | { readonly kind: 'file'; readonly host: string; readonly path: string; readonly exists: boolean }

@@ -1,3 +1,4 @@
+import type { DirectoryChange } from './directory.ts';
 import type {
   Choices,
   CloseReason,
@@ -215,6 +216,7 @@ export type Effect =
   | { readonly kind: 'address'; readonly ip: string; readonly owned: boolean; readonly scope?: 'machine' }
   | { readonly kind: 'restore'; readonly changes: TableChanges; readonly cause?: string | undefined }
   | { readonly kind: 'save'; readonly id: number; readonly part: keyof NetworkState }
+  | { readonly kind: 'directory'; readonly change: DirectoryChange }
   | { readonly kind: 'track'; readonly max: number; readonly cause: string | undefined }
   | { readonly kind: 'route'; readonly route: IpRoute; readonly deleted: boolean }
   /** Opens and closes a UDP socket. */

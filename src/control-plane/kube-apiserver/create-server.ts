@@ -28,6 +28,7 @@ import { readyRanges } from './services/service-ranges.ts';
 import { PortAllocator } from './services/port-allocator.ts';
 import { isCompacted, isFuture } from './storage/errors.ts';
 import { EventLeases } from './storage/event-leases.ts';
+import { publishDirectory } from './storage/publish-directory.ts';
 import { Store } from './storage/store.ts';
 import { fieldMark, WatchCache } from './storage/watch-cache.ts';
 import { WatchHub } from './storage/watch-hub.ts';
@@ -58,6 +59,7 @@ export function createServer(
           : (object: KubeObject) => fieldMark(selectableFieldOf(kind, object, indexedField));
       cache = new WatchCache(env, etcd, hub, storagePrefix, markOf);
       cache.onDeleted = (key) => store.deletions.sawDeletion(key);
+      if (['', 'apps', 'batch'].includes(kind.group)) publishDirectory(env, kind.kind, cache);
       caches.set(storagePrefix, cache);
       if (isCached(kind)) cache.start();
     }

@@ -2,6 +2,7 @@ import { targetName, type Target } from '../../observe/model/target.ts';
 import { livingProcessesOf } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { Micros } from '../../sim/env.ts';
+import { directoryOf } from '../../observe/selectors/directory.ts';
 import { commandOn, parseFault, UsageError } from '../../sim/faults/index.ts';
 import type {
   OfferedFault,
@@ -56,7 +57,7 @@ function physicalTarget(world: World, target: Target): PhysicalTarget | undefine
 let cached: { readonly world: World; readonly now: Micros; readonly scene: Scene } | undefined;
 
 /** The machines and living processes, as the page has recorded them. Many targets are tried against one scene. */
-function sceneOf(world: World): Scene {
+export function sceneOf(world: World): Scene {
   if (cached?.world !== world || cached.now !== world.now) cached = { world, now: world.now, scene: readScene(world) };
   return cached.scene;
 }
@@ -72,15 +73,18 @@ function readScene(world: World): Scene {
       },
     ]),
   );
+  const pods = new Map<string, string>();
+  for (const { uid, node, containers } of world.sandboxes.values())
+    for (const { id } of containers.values()) pods.set(`${node}/${id}`, uid);
   for (const { id, host, program, state } of world.processes.values()) {
     if (state === 'exited') continue;
     const name = id.slice(host.length + 1);
-    hosts.get(host)?.processes.set(name, { id, name, program, paused: state === 'paused' });
+    hosts.get(host)?.processes.set(name, { id, name, program, paused: state === 'paused', pod: pods.get(id) });
   }
   for (const sandbox of world.sandboxes.values())
     for (const { id, program } of livingProcessesOf(sandbox)) {
       const name = id.slice(sandbox.node.length + 1);
       hosts.get(sandbox.node)?.passive.set(name, { id, name, program, paused: false });
     }
-  return { hosts };
+  return { hosts, directory: directoryOf(world) };
 }

@@ -127,8 +127,19 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
 
 type Of<K extends TraceEvent['kind']> = Extract<TraceEvent, { readonly kind: K }>;
 
-function faultOf({ id, command, text, targets, at, outage }: Of<'fault'>): FaultState {
-  return { id, command, text, targets, at, ...(outage === undefined ? {} : { outage }) };
+function faultOf({
+  id,
+  command,
+  text,
+  targets,
+  at,
+  outage,
+  fault = '',
+  scope,
+  size,
+  healsAt,
+}: Of<'fault'>): FaultState {
+  return { id, command, text, targets, at, fault, scope, size, healsAt, ...(outage === undefined ? {} : { outage }) };
 }
 
 function foldFile(world: World, { host, path, exists, at, cause }: Of<'file'>): Slice | undefined {

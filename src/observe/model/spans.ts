@@ -1,5 +1,6 @@
 // Records that last for a time: faults, and the terms of etcd's leaders.
 import type { Micros } from '../../sim/env.ts';
+import type { FaultFacts } from '../../sim/fault-scope.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { push, type Ring } from './ring.ts';
@@ -7,10 +8,10 @@ import { push, type Ring } from './ring.ts';
 export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fault' }>): void {
   const open = history.faults.items.findLast((span) => span.id === event.id && span.until === undefined);
   if (event.state === 'healed') {
-    if (open !== undefined) Object.assign(open, { until: event.at, healed: event.text });
+    if (open !== undefined) Object.assign(open, { until: event.at, healed: event.text, resized: event.resized });
     return;
   }
-  const { id, at, command, text, targets, cause, outage } = event;
+  const { id, at, command, text, targets, cause, outage, fault = '', scope, size, healsAt } = event;
   push(history.faults, {
     id,
     at,
@@ -19,6 +20,7 @@ export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fa
     targets,
     cause,
     outage,
+    ...{ fault, scope, size, healsAt },
     ...(event.lasts === true ? {} : { until: at }),
   });
 }
@@ -44,7 +46,7 @@ export function endElection(history: Spans, host: string, at: Micros): void {
   if (open !== undefined) open.until = at;
 }
 
-export interface FaultSpan {
+export interface FaultSpan extends Partial<FaultFacts> {
   readonly id: string;
   readonly at: Micros;
   readonly command: string;
@@ -56,6 +58,8 @@ export interface FaultSpan {
   until?: Micros;
   /** The result of the heal. */
   healed?: string;
+  /** The next span with this ID continues it in another size. */
+  resized?: true | undefined;
 }
 
 export interface ElectionSpan {

@@ -1,6 +1,7 @@
 import { createStore, type Store, type StoredObject } from '../store/store.ts';
 import type { Action } from '../../sim/action.ts';
 import type { Micros, ProcessId, Tables } from '../../sim/env.ts';
+import type { FaultFacts } from '../../sim/fault-scope.ts';
 import type { Isolation } from '../../sim/isolation.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
@@ -247,7 +248,7 @@ export interface ContainerState {
   readonly standInPorts?: readonly number[] | undefined;
 }
 
-export interface FaultState {
+export interface FaultState extends Partial<FaultFacts> {
   readonly id: string;
   readonly command: string;
   readonly text: string;

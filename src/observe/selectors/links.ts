@@ -33,6 +33,7 @@ export function cutOffNodes(world: World, names: readonly string[]): Set<string>
 /** The faults that disturb or cut the link between two machines. */
 export function faultsOnLink(faults: Iterable<FaultSpan>, a: string, b: string): FaultSpan[] {
   return [...faults].filter((fault) => {
+    if (fault.scope !== undefined) return false;
     if (fault.outage !== undefined)
       return cutsOf([fault]).some((cut) => (cut.a === a && cut.b === b) || (cut.a === b && cut.b === a));
     const [name = '', ...words] = splitWords(fault.command);

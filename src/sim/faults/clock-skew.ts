@@ -22,6 +22,7 @@ export const clockSkewFault: Fault<ClockSkew> = {
     on: ['machine'],
     command: (where) => `clock-skew ${where} +30s`,
   },
+  sizes: { pattern: /^[+-]\d/, choices: ['-30s', '+30s', '+10m', '+400d'] },
   parse([name, offset, ...rest], scene) {
     const sign = offset?.charAt(0);
     if (name === undefined || offset === undefined || rest.length > 0 || (sign !== '+' && sign !== '-')) {

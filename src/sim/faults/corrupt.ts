@@ -21,6 +21,7 @@ export const corruptFault: Fault<Corrupt> = {
     command: (where) => `corrupt ${where}/etcd wal`,
     pointless: withoutEtcd,
   },
+  isInstant: true,
   parse(given, scene) {
     const [first, ...rest] = given;
     const slash = first?.indexOf('/') ?? -1;

@@ -1,5 +1,5 @@
 import { usage, type Fault } from './fault.ts';
-import { disturb, LINKS_USAGE, linkTargets, parseLinks, parsePercent, showLinks, type Links } from './link.ts';
+import { disturb, LINKS_USAGE, linkTargets, parseLinks, parsePercent, SHARE, showLinks, type Links } from './link.ts';
 
 interface Duplicate extends Links {
   /** Per million. */
@@ -18,6 +18,7 @@ export const duplicateFault: Fault<Duplicate> = {
     on: ['machine', 'link'],
     command: (where) => `duplicate 30% ${where}`,
   },
+  sizes: SHARE,
   parse([share, ...words], scene) {
     if (share === undefined || words.length === 0) throw usage(duplicateFault);
     return { ...parseLinks(words, scene), share: parsePercent(share, 'the share') };

@@ -1,5 +1,7 @@
 import { MICROSECOND, MILLISECOND, MINUTE, SECOND, type Micros } from '../env.ts';
+import type { Scheduled } from '../event-queue.ts';
 import type { World } from '../kernel/world.ts';
+import type { Scope } from '../fault-scope.ts';
 import type { Outage } from './outage.ts';
 import type { Scene, SceneHost, SceneProcess } from './scene.ts';
 
@@ -15,6 +17,12 @@ export interface Fault<Args extends object> {
   readonly verb?: string;
   /** How the map offers it; a fault without this can only be typed. */
   readonly onMap?: OnMap;
+  /** The word of its command that `resize` and the chip can change. */
+  readonly sizes?: Sizes;
+  /** It is over as soon as it has happened, so there is nothing to heal. */
+  readonly isInstant?: true;
+  /** What it does instead when its words name Pods rather than machines. */
+  readonly onPods?: Behaviour<Scoped>;
   /** Throws a UsageError that says what to do. The page asks it before it offers a target, the kernel before it acts. */
   parse(words: readonly string[], scene: Scene): Args;
   /** Hosts and `host/process` concerned. */
@@ -26,13 +34,30 @@ export interface Fault<Args extends object> {
   /** The parts that stop working. The page draws them and derives the cluster's reaction. */
   outage?(args: Args, scene: Scene): Outage;
   /** Makes it happen. Returns what lasts, or undefined if it is over when it is done. */
-  inject(world: World, args: Args): Lasting | undefined;
+  inject(world: World, args: Args, id: string): Lasting | undefined;
 }
+
+export type Behaviour<Args extends object> = Pick<
+  Fault<Args>,
+  'usage' | 'parse' | 'targets' | 'describe' | 'follows' | 'outage' | 'inject'
+>;
+
+/** The arguments of a fault on Pods. */
+export interface Scoped {
+  readonly scope: Scope;
+}
+
+export interface Sizes {
+  readonly pattern: RegExp;
+  readonly choices: readonly string[];
+}
+
+export const DURATION_WORD = /^[\d.]+(us|ms|s|m|h|d)(\+-.+)?$/;
 
 /** A fault that lasts until it is healed. */
 export interface Lasting {
   /** Undoes it and says what is true now. */
-  heal(world: World): string;
+  heal(world: World, isResized?: boolean): string;
   /** Something else has ended it: a machine was powered on, a paused process was killed. */
   isOver?(): boolean;
 }
@@ -43,6 +68,9 @@ export interface ActiveFault extends Lasting {
   readonly command: string;
   readonly text: string;
   readonly targets: readonly string[];
+  readonly scope: Scope | undefined;
+  /** Heals it when its duration is over. */
+  readonly expiry: Scheduled | undefined;
 }
 
 /** The command cannot be carried out as written. */
@@ -111,11 +139,11 @@ export function calledIn(scene: Scene, target: string): string {
   return `${process === undefined ? name : nameOf(process)} on ${host}`;
 }
 
-export function usage(fault: { readonly usage: string }): UsageError {
-  return new UsageError(`usage: ${fault.usage}`);
+export function usage({ usage, onPods }: Pick<Fault<object>, 'usage' | 'onPods'>): UsageError {
+  return new UsageError(`usage: ${usage}${onPods === undefined ? '' : `\n   or: ${onPods.usage}`}`);
 }
 
-export function onlyWord(words: readonly string[], fault: { readonly usage: string }): string {
+export function onlyWord(words: readonly string[], fault: Pick<Fault<object>, 'usage' | 'onPods'>): string {
   const [word] = words;
   if (word === undefined || words.length !== 1) throw usage(fault);
   return word;
@@ -156,14 +184,17 @@ export function showMicros(micros: Micros): string {
 /** How the map offers a fault. */
 export interface OnMap {
   /** `common` ones are shown first. */
-  readonly group: 'common' | 'network' | 'machine' | 'disk' | 'cloud';
+  readonly group: 'common' | 'app' | 'network' | 'machine' | 'disk' | 'cloud';
   /** Arms it from the keyboard. */
   readonly key: string;
   /** Name of a drawing in ui/base/icons.tsx. */
   readonly icon: string;
-  readonly on: readonly Target['kind'][];
+  /** `pods`: a Pod or a workload. `call`: the arrow between two applications. */
+  readonly on: readonly TargetKind[];
   /** The words after `fault`. `where` is `worker-1`, `worker-1/kubelet` or `cp-1 | cp-2`. `host` is undefined for a link. */
   command(where: string, host?: SceneHost): string;
+  /** Replaces `command` for Pods, Services and arrows, where it takes another size to see an effect. */
+  podCommand?(where: string): string;
   /** Why it would do nothing on this machine. */
   pointless?(host: SceneHost): string | undefined;
 }
@@ -172,4 +203,7 @@ export interface OnMap {
 export type Target =
   | { readonly kind: 'machine'; readonly host: string }
   | { readonly kind: 'process'; readonly host: string; readonly name: string }
-  | { readonly kind: 'link'; readonly a: string; readonly b: string };
+  | { readonly kind: 'link'; readonly a: string; readonly b: string }
+  | { readonly kind: 'scope'; readonly scope: Scope };
+
+export type TargetKind = Exclude<Target['kind'], 'scope'> | 'pods' | 'service' | 'call';

@@ -2,13 +2,16 @@ import { clockSkewFault } from './clock-skew.ts';
 import { cloudBrokenFault } from './cloud-broken.ts';
 import { cloudSlowFault } from './cloud-slow.ts';
 import { cloudThrottledFault } from './cloud-throttled.ts';
-import { usage, UsageError, type ActiveFault, type Fault } from './fault.ts';
+import { parseMicros, usage, UsageError, type ActiveFault, type Fault, type Scoped } from './fault.ts';
 import { corruptFault } from './corrupt.ts';
+import { dnsErrorFault } from './dns-error.ts';
 import { duplicateFault } from './duplicate.ts';
 import { fullDiskFault } from './full-disk.ts';
+import { httpErrorFault } from './http-error.ts';
 import { killFault } from './kill.ts';
 import { latencyFault } from './latency.ts';
 import { lossFault } from './loss.ts';
+import { memoryLeakFault } from './memory-leak.ts';
 import { oneWayFault } from './one-way.ts';
 import { partitionFault } from './partition.ts';
 import { pauseFault } from './pause.ts';
@@ -19,7 +22,9 @@ import { slowDiskFault } from './slow-disk.ts';
 import { tornWriteFault } from './torn-write.ts';
 import { zoneOutageFault } from './zone-outage.ts';
 import type { OfferedFault } from './on-map.ts';
+import { namesPods, type Scope } from './pod-target.ts';
 import type { Scene } from './scene.ts';
+import type { Micros } from '../env.ts';
 
 export { UsageError, type ActiveFault, type Fault, type Target } from './fault.ts';
 export type { Cut, Outage } from './outage.ts';
@@ -33,11 +38,14 @@ export const faults: readonly Fault<object>[] = [
   cloudSlowFault,
   cloudThrottledFault,
   corruptFault,
+  dnsErrorFault,
   duplicateFault,
   fullDiskFault,
+  httpErrorFault,
   killFault,
   latencyFault,
   lossFault,
+  memoryLeakFault,
   oneWayFault,
   partitionFault,
   pauseFault,
@@ -49,7 +57,7 @@ export const faults: readonly Fault<object>[] = [
   zoneOutageFault,
 ];
 
-const GROUPS = ['common', 'network', 'machine', 'disk', 'cloud'] as const;
+const GROUPS = ['common', 'app', 'network', 'machine', 'disk', 'cloud'] as const;
 
 /** The faults that the map offers, in the order of its palette. */
 export const offeredFaults: readonly OfferedFault[] = GROUPS.flatMap((group) =>
@@ -59,32 +67,58 @@ export const offeredFaults: readonly OfferedFault[] = GROUPS.flatMap((group) =>
 export interface ParsedFault {
   readonly fault: Fault<object>;
   readonly args: object;
+  readonly scope: Scope | undefined;
+  /** The word that `resize` replaces. */
+  readonly size: string | undefined;
+  readonly duration: Micros | undefined;
 }
 
 export function parseFault(command: string, scene: Scene): ParsedFault {
-  const [name, ...words] = splitWords(command);
+  const [name, ...given] = splitWords(command);
   if (name === undefined) throw new UsageError(listOfFaults());
-  const fault = faultNamed(name);
-  if (fault === undefined) {
-    const meant = words.map(faultNamed).find((found) => found !== undefined);
+  const named = faultNamed(name);
+  if (named === undefined) {
+    const meant = given.map(faultNamed).find((found) => found !== undefined);
     if (meant !== undefined) throw usage(meant);
     const names = faults.map((candidate) => candidate.name).join(', ');
-    throw new UsageError(`unknown fault "${name}"; expected one of: ${names}, heal`);
+    throw new UsageError(`unknown fault "${name}"; expected one of: ${names}, heal, resize`);
   }
+  const { words, duration } = splitDuration(named, given);
+  const fault = namesPods(words, scene) ? onPods(named) : named;
   try {
-    return { fault, args: fault.parse(words, scene) };
+    const args: Partial<Scoped> = fault.parse(words, scene);
+    const size = words.find((word) => fault.sizes?.pattern.test(word));
+    return { fault, args, scope: args.scope, size, duration };
   } catch (error) {
     if (error instanceof UsageError && isMisordered(fault, words, scene)) throw usage(fault);
     throw error;
   }
 }
 
+/** Takes `for 30s` off the end. */
+function splitDuration(fault: Fault<object>, words: string[]): { words: string[]; duration?: Micros } {
+  if (words.at(-1) === 'for' && !fault.isInstant) throw new UsageError('"for" needs a duration such as 30s');
+  if (words.at(-2) !== 'for') return { words };
+  if (fault.isInstant) throw new UsageError(`${fault.name} is over at once, so it takes no duration`);
+  const duration = parseMicros(words.at(-1), 'the time after "for"');
+  if (duration === 0) throw new UsageError('the time after "for" must be more than 0');
+  return { words: words.slice(0, -2), duration };
+}
+
+function onPods(fault: Fault<object>): Fault<object> {
+  const { name, label, summary, verb, onMap, sizes, onPods: behaviour } = fault;
+  if (behaviour !== undefined)
+    return { name, label, summary, ...(verb && { verb }), ...(sizes && { sizes }), ...behaviour };
+  if (onMap === undefined || onMap.on.includes('pods')) return fault;
+  throw new UsageError(`${name} acts on machines, not on Pods; usage: ${fault.usage}`);
+}
+
 /** The answer to `fault` alone. */
 function listOfFaults(): string {
-  const lines = [...faults, HEAL].map(
+  const lines = [...faults, HEAL, RESIZE].map(
     ({ name, label, summary }) => `  ${name.padEnd(17)}${label.padEnd(21)}${summary}`,
   );
-  return `Faults (\`fault NAME\` shows how to use one):\n${lines.join('\n')}`;
+  return `Faults (\`fault NAME\` shows how to use one, and \`for 30s\` at the end heals it after that time):\n${lines.join('\n')}`;
 }
 
 const HEAL = {
@@ -92,6 +126,13 @@ const HEAL = {
   label: 'Heal',
   usage: 'heal <id> | heal <fault> | heal all',
   summary: 'heals active faults by number or name, or all of them',
+};
+
+const RESIZE = {
+  name: 'resize',
+  label: 'Resize',
+  usage: 'resize <id> <size>',
+  summary: "changes an active fault's delay, share, rate or factor",
 };
 
 function faultNamed(name: string | undefined): Fault<object> | undefined {
@@ -131,8 +172,30 @@ export function healTargets(active: ReadonlyMap<string, ActiveFault>, command: s
   const [verb, what, ...rest] = splitWords(command);
   if (verb !== 'heal') return undefined;
   if (what === undefined || rest.length > 0) throw usage(HEAL);
+  return what === 'all' ? [...active.values()] : activeFaults(active, what);
+}
+
+/** The fault that `resize …` changes, and its new command; undefined for every other command. */
+export function resizeTarget(
+  active: ReadonlyMap<string, ActiveFault>,
+  command: string,
+): { readonly fault: ActiveFault; readonly command: string } | undefined {
+  const [verb, what, size, ...rest] = splitWords(command);
+  if (verb !== 'resize') return undefined;
+  if (what === undefined || size === undefined || rest.length > 0) throw usage(RESIZE);
+  const [fault, other] = activeFaults(active, what);
+  if (fault === undefined || other !== undefined)
+    throw new UsageError(`several faults are called ${what}; use a number`);
+  const words = splitWords(fault.command);
+  const sizes = faultNamed(fault.name)?.sizes;
+  const at = words.findIndex((word) => sizes?.pattern.test(word));
+  if (sizes === undefined || at < 0) throw new UsageError(`fault ${fault.id} (${fault.command}) has no size`);
+  if (!sizes.pattern.test(size)) throw new UsageError(`expected a size such as ${words[at]}, not "${size}"`);
+  return { fault, command: words.with(at, size).join(' ') };
+}
+
+function activeFaults(active: ReadonlyMap<string, ActiveFault>, what: string): ActiveFault[] {
   const all = [...active.values()];
-  if (what === 'all') return all;
   const found = all.filter(({ id, name }) => id === what || name === what);
   if (found.length > 0) return found;
   const known = all.map(({ id, command: injected }) => `${id} (${injected})`).join(', ');

@@ -1,5 +1,29 @@
 import { endPassive, kill } from '../kernel/processes.ts';
-import { calledIn, onlyWord, passiveNamed, processNamed, usage, UsageError, type Fault } from './fault.ts';
+import {
+  calledIn,
+  onlyWord,
+  passiveNamed,
+  processNamed,
+  usage,
+  UsageError,
+  type Behaviour,
+  type Fault,
+} from './fault.ts';
+import { containersOf, parseRunning, type Containers } from './containers.ts';
+import { podsName, TARGET_USAGE } from './pod-target.ts';
+
+const onPods: Behaviour<Containers> = {
+  usage: `kill <target>   ${TARGET_USAGE}`,
+  parse: parseRunning,
+  targets: ({ running }) => running,
+  describe: ({ scope }) => `${podsName(scope.target)} is killed`,
+  follows: () => ['Its connections are reset immediately.'],
+  outage: ({ running }) => ({ stopped: [], cuts: [], ended: running }),
+  inject(world, { scope }) {
+    for (const container of containersOf(world, scope.target)) kill(world, container, world.cause);
+    return undefined;
+  },
+};
 
 export const killFault: Fault<{ readonly process: string }> = {
   name: 'kill',
@@ -7,7 +31,9 @@ export const killFault: Fault<{ readonly process: string }> = {
   usage: 'kill <machine>/<process>',
   summary: 'kills a process with SIGKILL, which resets its connections',
   verb: 'killed',
-  onMap: { group: 'common', key: 'k', icon: 'kill', on: ['process'], command: (where) => `kill ${where}` },
+  onMap: { group: 'common', key: 'k', icon: 'kill', on: ['process', 'pods'], command: (where) => `kill ${where}` },
+  isInstant: true,
+  onPods,
   parse(words, scene) {
     const word = onlyWord(words, killFault);
     if (!word.includes('/')) throw usage(killFault);

@@ -1,6 +1,6 @@
 import { reviewConnections } from '../kernel/transport.ts';
 import type { LinkFault, World } from '../kernel/world.ts';
-import { hostNamed, UsageError, type Lasting } from './fault.ts';
+import { hostNamed, UsageError, type Lasting, type Sizes } from './fault.ts';
 import type { Cut } from './outage.ts';
 import type { Scene } from './scene.ts';
 
@@ -96,6 +96,8 @@ function isSame(fault: LinkFault, other: LinkFault): boolean {
     a === undefined || b === undefined || [...a].some((name) => b.has(name));
   return kinds.some((kind) => fault[kind] && other[kind]) && meet(fault.from, other.from) && meet(fault.to, other.to);
 }
+
+export const SHARE: Sizes = { pattern: /^[\d.]+%$/, choices: ['10%', '30%', '50%', '100%'] };
 
 /** `20%`, `0.5%`, as a number per million. */
 export function parsePercent(word: string, what: string): number {

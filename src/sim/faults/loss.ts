@@ -1,12 +1,27 @@
-import { usage, type Fault } from './fault.ts';
-import { disturb, LINKS_USAGE, linkTargets, parseLinks, parsePercent, showLinks, type Links } from './link.ts';
+import { usage, type Behaviour, type Fault, type Scoped } from './fault.ts';
+import { disturb, LINKS_USAGE, linkTargets, parseLinks, parsePercent, SHARE, showLinks, type Links } from './link.ts';
+import { SCOPE_USAGE } from './pod-target.ts';
+import { disturbPods, parseTraffic, reachOf, trafficName } from './traffic.ts';
 
-interface Loss extends Links {
+interface Loss {
   /** Per million. */
   readonly loss: number;
 }
 
-export const lossFault: Fault<Loss> = {
+const onPods: Behaviour<Scoped & Loss> = {
+  usage: `loss <percent>% ${SCOPE_USAGE}`,
+  parse: ([share = '', ...words], scene) => ({
+    loss: parsePercent(share, 'the loss'),
+    scope: parseTraffic(words, scene),
+  }),
+  targets: () => [],
+  describe: ({ scope, loss }) => `${trafficName(scope)} loses ${loss / 10_000}% of its packets`,
+  follows: ({ scope }) => ['Lost packets are retransmitted later.', reachOf(scope)],
+  inject: (world, { scope, loss }, id) =>
+    disturbPods(world, id, scope, { loss }, `${trafficName(scope)} no longer loses packets`),
+};
+
+export const lossFault: Fault<Links & Loss> = {
   name: 'loss',
   label: 'Lost packets',
   usage: `loss <percent>% ${LINKS_USAGE}`,
@@ -15,9 +30,11 @@ export const lossFault: Fault<Loss> = {
     group: 'network',
     key: 'd',
     icon: 'loss',
-    on: ['machine', 'link'],
+    on: ['machine', 'link', 'pods', 'service', 'call'],
     command: (where) => `loss 20% ${where}`,
   },
+  sizes: SHARE,
+  onPods,
   parse([share, ...words], scene) {
     if (share === undefined || words.length === 0) throw usage(lossFault);
     return { ...parseLinks(words, scene), loss: parsePercent(share, 'the loss') };

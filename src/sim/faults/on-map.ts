@@ -1,12 +1,16 @@
-import { UsageError, type Fault, type OnMap, type Target } from './fault.ts';
+import { UsageError, type Fault, type OnMap, type Target, type TargetKind } from './fault.ts';
+import { scopeWords, type Scope } from './pod-target.ts';
 import type { Scene, SceneHost } from './scene.ts';
 
 export type OfferedFault = Fault<object> & { readonly onMap: OnMap };
 
-const KINDS: Readonly<Record<Target['kind'], readonly string[]>> = {
+const KINDS: Readonly<Record<TargetKind, readonly string[]>> = {
   machine: ['a machine'],
-  process: ['a component', 'a Pod'],
+  process: ['a component'],
   link: ['a link'],
+  pods: ['a Pod', 'a workload'],
+  service: ['a Service'],
+  call: ['an arrow'],
 };
 
 /** `a machine, a component or a pod`. */
@@ -18,20 +22,31 @@ export function acceptedBy({ onMap }: OfferedFault): string {
 /** The command that puts a fault on a target. Throws a UsageError with the reason why it makes no sense there. */
 export function commandOn(fault: OfferedFault, target: Target, scene: Scene): string {
   const { onMap } = fault;
+  if (target.kind === 'scope') {
+    const where = scopeWords(target.scope);
+    if (onMap.on.includes(kindOf(target.scope))) return onMap.podCommand?.(where) ?? onMap.command(where);
+    throw new UsageError(`${fault.label} needs ${acceptedBy(fault)}.`);
+  }
   const host = target.kind === 'link' ? undefined : scene.hosts.get(target.host);
   const reason = host === undefined ? undefined : onMap.pointless?.(host);
   if (reason !== undefined) throw new UsageError(reason);
   return onMap.command(whereOn(fault, target, host), host);
 }
 
-function whereOn(fault: OfferedFault, target: Target, host: SceneHost | undefined): string {
+function kindOf({ caller, target }: Scope): TargetKind {
+  if (caller !== undefined) return 'call';
+  return target.kind === 'Service' ? 'service' : 'pods';
+}
+
+function whereOn(fault: OfferedFault, target: Exclude<Target, { kind: 'scope' }>, host: SceneHost | undefined): string {
   const { on } = fault.onMap;
   if (target.kind === 'link' && on.includes('link')) return `${target.a} | ${target.b}`;
   if (target.kind === 'process' && on.includes('process')) return `${target.host}/${target.name}`;
   // A fault for a machine affects the whole machine, also if the user drops it on a part.
   if (target.kind !== 'link' && on.includes('machine')) return target.host;
   const [only, ...others] = [...(host?.processes.values() ?? [])].filter(({ program }) => program !== 'sshd');
-  if (target.kind === 'machine' && only !== undefined && others.length === 0) return `${target.host}/${only.name}`;
+  if (target.kind === 'machine' && on.includes('process') && only !== undefined && others.length === 0)
+    return `${target.host}/${only.name}`;
   throw new UsageError(`${fault.label} needs ${acceptedBy(fault)}.`);
 }
 

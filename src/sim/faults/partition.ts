@@ -1,18 +1,32 @@
 import { disturb, directionsOf, LINKS_USAGE, linkTargets, parseLinks, showLinks, type Links } from './link.ts';
-import { usage, type Fault } from './fault.ts';
+import { usage, type Behaviour, type Fault, type Scoped } from './fault.ts';
+import { ALL_PACKETS } from '../kernel/pod-traffic.ts';
+import { SCOPE_USAGE } from './pod-target.ts';
+import { disturbPods, parseTraffic, reachOf, trafficName } from './traffic.ts';
+
+const onPods: Behaviour<Scoped> = {
+  usage: `partition ${SCOPE_USAGE}`,
+  parse: (words, scene) => ({ scope: parseTraffic(words, scene) }),
+  targets: () => [],
+  describe: ({ scope }) => `${trafficName(scope)} is cut off`,
+  follows: ({ scope }) => ['The Pods keep running. Connections stall and then time out.', reachOf(scope)],
+  inject: (world, { scope }, id) =>
+    disturbPods(world, id, scope, { loss: ALL_PACKETS }, `${trafficName(scope)} is no longer cut off`),
+};
 
 export const partitionFault: Fault<Links> = {
   name: 'partition',
   label: 'Cut network',
   usage: `partition ${LINKS_USAGE}`,
-  summary: 'cuts the links between machines: connections stall, then time out',
+  summary: 'cuts off machines, Pods or a Service: connections stall, then time out',
   onMap: {
     group: 'common',
     key: 'x',
     icon: 'partition',
-    on: ['machine', 'link'],
+    on: ['machine', 'link', 'pods', 'service', 'call'],
     command: (where) => `partition ${where}`,
   },
+  onPods,
   parse(words, scene) {
     if (words.length === 0) throw usage(partitionFault);
     return parseLinks(words, scene);

@@ -7,6 +7,7 @@ export const powerOnFault: Fault<{ readonly host: string }> = {
   usage: 'power-on <machine>',
   summary: 'powers a machine on again, which heals its power-off',
   verb: 'powered on',
+  isInstant: true,
   parse(words, scene) {
     const host = hostNamed(scene, onlyWord(words, powerOnFault));
     if (host.on) throw new UsageError(`${host.name} is already on`);

@@ -6,6 +6,8 @@ import { commandOn, offeredFaults, parseFault, UsageError, type Target } from '.
 
 /** Every fault that the map offers, on every kind of target: the run must do what the preview promises. */
 
+type Physical = Exclude<Target, { kind: 'scope' }>;
+
 const POD = 'c0ffee'.padEnd(64, '0');
 const MACHINES: Readonly<Record<string, readonly string[]>> = {
   'cp-1': ['sshd', 'kubelet', 'containerd', 'etcd'],
@@ -116,9 +118,9 @@ const kept: Readonly<Record<string, (run: Run) => boolean>> = {
   'torn-write': (run) => isOff(run) && !/record\n$/.test(run.sim.file(run.host, logOf('etcd')) ?? ''),
 };
 
-const machine = (host: string): Target => ({ kind: 'machine', host });
-const process = (host: string, name: string): Target => ({ kind: 'process', host, name });
-const targets: Readonly<Record<string, Target>> = {
+const machine = (host: string): Physical => ({ kind: 'machine', host });
+const process = (host: string, name: string): Physical => ({ kind: 'process', host, name });
+const targets: Readonly<Record<string, Physical>> = {
   'control plane': machine('cp-1'),
   worker: machine('worker-1'),
   balancer: machine('balancer'),
@@ -145,12 +147,12 @@ const refused: Readonly<Record<string, string | undefined>> = {
   'full-disk balancer': 'balancer writes nothing to its disk.',
   'full-disk registry': 'registry writes nothing to its disk.',
   'full-disk internet': 'internet writes nothing to its disk.',
-  'kill control plane': 'Kill process needs a component or a Pod.',
-  'kill worker': 'Kill process needs a component or a Pod.',
-  'kill link': 'Kill process needs a component or a Pod.',
-  'pause link': 'Pause process needs a machine, a component or a Pod.',
+  'kill control plane': 'Kill process needs a component, a Pod or a workload.',
+  'kill worker': 'Kill process needs a component, a Pod or a workload.',
+  'kill link': 'Kill process needs a component, a Pod or a workload.',
+  'pause link': 'Pause process needs a machine, a component, a Pod or a workload.',
   'power-off link': 'Power off needs a machine.',
-  'slow link': 'Slow CPU needs a machine, a component or a Pod.',
+  'slow link': 'Slow CPU needs a machine, a component, a Pod or a workload.',
   'slow-disk link': 'Slow disk needs a machine.',
   'torn-write link': 'Torn write needs a machine.',
   ...Object.fromEntries(
@@ -161,6 +163,14 @@ const refused: Readonly<Record<string, string | undefined>> = {
           : [[`${fault} ${name}`, `No etcd runs on ${target.host}, and nothing else there waits for the disk.`]],
       ),
     ),
+  ),
+  // cluster/pod-faults.full.test.ts tries these on Pods.
+  ...Object.fromEntries(
+    Object.keys(targets).flatMap((name) => [
+      [`dns-error ${name}`, 'DNS errors needs a Pod, a workload, a Service or an arrow.'],
+      [`http-error ${name}`, 'Return errors needs a Pod, a workload, a Service or an arrow.'],
+      [`memory-leak ${name}`, 'Memory leak needs a Pod or a workload.'],
+    ]),
   ),
   ...Object.fromEntries(
     offeredFaults

@@ -1,6 +1,9 @@
+import type { Directory } from '../directory.ts';
+
 /** The facts that decide whether a fault is possible. The kernel's world has them, and so has the page's record of it. */
 export interface Scene {
   readonly hosts: ReadonlyMap<string, SceneHost>;
+  readonly directory: Directory;
 }
 
 export interface SceneHost<P extends SceneProcess = SceneProcess> {
@@ -20,5 +23,7 @@ export interface SceneProcess {
   readonly id: string;
   readonly name: string;
   readonly program: string;
+  /** For a container: the UID of its Pod. */
+  readonly pod?: string | undefined;
   readonly paused: boolean;
 }

@@ -1,5 +1,5 @@
 import type { Micros } from '../env.ts';
-import { hostNamed, parseMicros, showMicros, usage, type Fault } from './fault.ts';
+import { DURATION_WORD, hostNamed, parseMicros, showMicros, usage, type Fault } from './fault.ts';
 import { withoutEtcd } from './on-map.ts';
 
 interface SlowDisk {
@@ -20,6 +20,7 @@ export const slowDiskFault: Fault<SlowDisk> = {
     command: (where) => `slow-disk ${where} 500ms`,
     pointless: withoutEtcd,
   },
+  sizes: { pattern: DURATION_WORD, choices: ['50ms', '500ms', '2s', '10s'] },
   parse([name, delay, ...rest], scene) {
     if (name === undefined || delay === undefined || rest.length > 0) throw usage(slowDiskFault);
     return { host: hostNamed(scene, name).name, delay: parseMicros(delay, 'the delay') };

@@ -1,16 +1,8 @@
 import { SECOND, type CloseReason, type Micros } from '../env.ts';
 import { splitAddress } from '../net/netfilter.ts';
 import { track } from './conntrack.ts';
-import {
-  addressesOpenAt,
-  blockedAlong,
-  listenKey,
-  listenerAt,
-  route,
-  sendAlong,
-  subjectOf,
-  type Route,
-} from './network.ts';
+import { addressesOpenAt, listenKey, listenerAt, route, subjectOf, type Route } from './network.ts';
+import { blockedOver, sendOver } from './pod-traffic.ts';
 import {
   certificateFor,
   certificateOf,
@@ -85,6 +77,9 @@ export function connect(
     subject: subjectOf(world, process, address, id),
     protocol: options.protocol ?? (process.host.podAddresses.has(ip) ? 'pod' : 'api'),
     dialled: address,
+    clientIp: ip,
+    serverIp: '',
+    isProbe: process.program === 'kubelet',
     deadAfter: options.deadAfter ?? DEAD_AFTER,
     began: at,
     connectBefore: at + (options.connectTimeout ?? CONNECT_TIMEOUT),
@@ -144,10 +139,11 @@ function trySyn(world: World, connection: Connection, ip: string, port: number, 
   );
   connection.path = found.path;
   connection.back = [...found.path].reverse();
-  const passage = sendAlong(world, found.path, connection.subject, ++client.out.attempts);
-  keepTranslations(connection, isBlocked(passage) ? passage.where[1] : undefined);
+  connection.serverIp = found.kind === 'path' ? found.ip : '';
+  const passage = sendOver(world, connection, found.path, connection.subject, ++client.out.attempts, connection.cause);
+  keepTranslations(connection, isBlocked(passage) && passage.fault === undefined ? passage.where[1] : undefined);
   if (isBlocked(passage)) {
-    retrySyn(world, connection, ip, port, { where: passage.where, why: passage.why });
+    retrySyn(world, connection, ip, port, passage);
     return;
   }
   if (found.kind === 'vanished') {
@@ -211,13 +207,20 @@ function synArrives(
   port: number,
 ): void {
   if (!isPending(world, connection)) return;
-  const blocked = blockedAlong(world, connection.path);
+  const blocked = blockedOver(world, connection, connection.path);
   if (blocked !== undefined) {
     retrySyn(world, connection, ip, port, blocked);
     return;
   }
   const listener = listenerAt(found, connection.dialled);
-  const back = sendAlong(world, connection.back, `${connection.subject}'`, connection.synTries);
+  const back = sendOver(
+    world,
+    connection,
+    connection.back,
+    `${connection.subject}'`,
+    connection.synTries,
+    connection.cause,
+  );
   const vanished = !isAnsweredBy(found.host, found.ip, found.loopback);
   if (isBlocked(back) || vanished) {
     // The answer was lost, or no host has the address any more.
@@ -269,7 +272,7 @@ function admit(world: World, connection: Connection, listener: Listener): void {
 /** The SYN-ACK reached the client. */
 function establish(world: World, connection: Connection, server: End | undefined): void {
   if (!isPending(world, connection) || server === undefined) return;
-  const blocked = blockedAlong(world, connection.back);
+  const blocked = blockedOver(world, connection, connection.back);
   const { client } = connection;
   if (blocked !== undefined) {
     // The server answers the next SYN again. Until then, the client waits.

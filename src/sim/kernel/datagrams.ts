@@ -1,11 +1,12 @@
 import { SECOND, type Micros } from '../env.ts';
 import { track } from './conntrack.ts';
 import { countDatagram } from './interfaces.ts';
-import { blockedAlong, boundAt, listenKey, route, sendAlong, subjectOf, type Route } from './network.ts';
+import { boundAt, listenKey, route, sendAlong, subjectOf, type Route } from './network.ts';
+import { blockedOver, intercept, sendOver } from './pod-traffic.ts';
 import { isBlocked } from './transport.ts';
 import { deliver, type Blocked, type DatagramSocket, type Flow, type Host, type Process, type World } from './world.ts';
 import { splitAddress } from '../net/netfilter.ts';
-import type { Effect } from '../wire.ts';
+import type { Effect, ProcessEvent } from '../wire.ts';
 
 /** UDP: each packet travels once, and nobody hears of a lost one. */
 
@@ -57,7 +58,7 @@ export function sendDatagram(
     if (flow.kind === 'rejected') refuse(world, socket, flow.path, effect.to);
     return;
   }
-  const passage = sendAlong(world, flow.path, socket.subject, socket.sent);
+  const passage = sendOver(world, flow.dial, flow.path, socket.subject, socket.sent, effect.cause);
   const arrives = isBlocked(passage) ? undefined : Math.max(at + passage.latency, world.now);
   record(world, socket, effect, flow, at, arrives);
   if (isBlocked(passage) || arrives === undefined) return;
@@ -92,7 +93,9 @@ function flowTo(
   const source = `${found.source}:${socket.port}`;
   const reached = `${found.ip}:${found.port}`;
   const tracking = { path, hops, from: `${ip}:${socket.port}`, source, dialled: to, reached, replied: false };
-  return remember(world, key, { path, end: found, from: source, tracking });
+  const ends = { clientIp: ip, serverIp: found.ip, isProbe: false };
+  const dial = { id: `udp ${name}`, subject: socket.subject, path, dialled: to, ...ends };
+  return remember(world, key, { dial, path, end: found, from: source, tracking });
 }
 
 function remember(world: World, key: string, flow: Omit<Flow, 'expiresAt'>): Flow {
@@ -110,13 +113,26 @@ function receive(
   { to, payload, cause }: Extract<Effect, { kind: 'datagram' }>,
   flow: Flow,
 ): void {
-  if (blockedAlong(world, flow.path) !== undefined) return;
+  if (blockedOver(world, flow.dial, flow.path) !== undefined) return;
+  const taken = flow.tracking && intercept(world, flow.dial, payload, sender.sent, cause);
+  if (taken !== undefined) {
+    const { response } = taken;
+    if (response === undefined) return;
+    return respondFor(world, sender, flow.path, {
+      kind: 'datagram',
+      socket: sender.id,
+      from: to,
+      payload: response.payload,
+      cause,
+    });
+  }
   const socket = boundAt(flow.end.host.sockets, flow.end);
   if (socket === undefined) return refuse(world, sender, flow.path, to);
   const { process } = socket;
   const { ip, host } = sender.process;
   // The answer takes the same way back and seems to come from the address that the sender has dialled.
   remember(world, `${process.uid}.${socket.id}>${flow.from}`, {
+    dial: flow.dial,
     path: [...flow.path].reverse(),
     end: { host, ip, port: sender.port, loopback: flow.end.loopback },
     from: to,
@@ -129,11 +145,15 @@ function receive(
 
 /** The host at the end of the path answers that no process has the port. */
 function refuse(world: World, sender: DatagramSocket, path: readonly Host[], by: string): void {
+  respondFor(world, sender, path, { kind: 'datagram-refused', socket: sender.id, by });
+}
+
+/** The kernel at the end of the path responds, without a process. */
+function respondFor(world: World, sender: DatagramSocket, path: readonly Host[], event: ProcessEvent): void {
   const passage = sendAlong(world, [...path].reverse(), `${sender.subject}'`, sender.sent);
   if (isBlocked(passage)) return;
   world.queue.schedule(world.now + passage.latency, () => {
-    if (sender.process.alive && sender.process.sockets.has(sender.id))
-      deliver(world, sender.process, { kind: 'datagram-refused', socket: sender.id, by });
+    if (sender.process.alive && sender.process.sockets.has(sender.id)) deliver(world, sender.process, event);
   });
 }
 

@@ -49,6 +49,7 @@ export function applyEffect(world: World, process: Process, effect: Effect, at: 
     case 'step':
     case 'join':
     case 'choice':
+    case 'directory':
       return;
     case 'send': {
       const from = process.ends.get(effect.end);
@@ -79,7 +80,7 @@ export function applyEffect(world: World, process: Process, effect: Effect, at: 
 
 type LivingEffect = Exclude<
   Effect,
-  { kind: 'timer' | 'cancel' | 'send' | 'note' | 'step' | 'join' | 'choice' | 'print' | 'disk' | 'exit' }
+  { kind: 'timer' | 'cancel' | 'send' | 'note' | 'step' | 'join' | 'choice' | 'directory' | 'print' | 'disk' | 'exit' }
 >;
 
 function applyOfLiving(world: World, process: Process, effect: LivingEffect, at: Micros): void {
@@ -274,6 +275,7 @@ function setAddress(world: World, process: Process, { ip, owned, scope }: Extrac
   host.interfaces.delete(ip);
   host.interfaces.delete(`lo ${ip}`);
   host.podPorts.delete(ip);
+  host.podUids.delete(ip);
   if (world.addresses.get(ip) === host) world.addresses.delete(ip);
   for (const [key, listener] of [...host.listeners]) {
     if (!key.startsWith(`${ip}:`) && !key.startsWith(`${ip}|`)) continue;

@@ -1,8 +1,16 @@
 import { stableStringify } from '../../lib/json.ts';
 import { compareNumbers } from '../../lib/order.ts';
 import type { Micros } from '../env.ts';
-import { describeFault, healTargets, parseFault, type ActiveFault } from '../faults/index.ts';
+import {
+  describeFault,
+  healTargets,
+  parseFault,
+  resizeTarget,
+  type ActiveFault,
+  type ParsedFault,
+} from '../faults/index.ts';
 import { calledIn, UsageError } from '../faults/fault.ts';
+import { scopeName } from '../faults/pod-target.ts';
 import { kill, signal } from './processes.ts';
 import { deliver, newCause, type Process, type World } from './world.ts';
 import type { Input } from '../session.ts';
@@ -79,7 +87,7 @@ function applyFault(world: World, book: FaultBook, command: string): void {
     // The target was there when the input was accepted but is gone now, so nothing happens.
     if (!(error instanceof UsageError)) throw error;
     // The fault still uses its number, because later heals count on that.
-    if (!/^\s*heal\b/.test(command)) book.next++;
+    if (!/^\s*(heal|resize)\b/.test(command)) book.next++;
   } finally {
     world.cause = undefined;
   }
@@ -88,14 +96,29 @@ function applyFault(world: World, book: FaultBook, command: string): void {
 function injectOrHeal(world: World, book: FaultBook, command: string): void {
   const toHeal = healTargets(book.active, command);
   if (toHeal !== undefined) {
-    for (const fault of toHeal) {
-      const { name, targets, text } = fault;
-      world.cause = newCause(world, { by: 'fault', state: 'healed', fault: name, targets, text });
-      endFault(world, book, fault);
-    }
+    for (const fault of toHeal) heal(world, book, fault);
     return;
   }
-  const { fault, args } = parseFault(command, world);
+  const resize = resizeTarget(book.active, command);
+  const parsed = parseFault(resize?.command ?? command, world);
+  if (resize === undefined) {
+    const { duration } = parsed;
+    inject(world, book, parsed, String(book.next), command, duration && world.now + duration);
+    book.next++;
+    return;
+  }
+  endFault(world, book, resize.fault, true);
+  inject(world, book, parsed, resize.fault.id, resize.command, resize.fault.expiry?.at);
+}
+
+function inject(
+  world: World,
+  book: FaultBook,
+  { fault, args, scope, size }: ParsedFault,
+  id: string,
+  command: string,
+  healsAt: Micros | undefined,
+): void {
   const { name, verb } = fault;
   const targets = fault.targets(args);
   const text = fault.describe(args, world);
@@ -104,28 +127,34 @@ function injectOrHeal(world: World, book: FaultBook, command: string): void {
     by: 'fault',
     state: 'injected',
     fault: name,
-    targets: targets.map((target) => calledIn(world, target)),
+    targets: scope === undefined ? targets.map((target) => calledIn(world, target)) : [scopeName(scope)],
     text,
-    ...(verb === undefined ? {} : { verb }),
+    ...(verb && { verb }),
+    ...(scope && { scope }),
   });
-  const lasting = fault.inject(world, args);
+  const lasting = fault.inject(world, args, id);
   reviewFaults(world, book);
-  const id = String(book.next++);
-  if (lasting !== undefined) book.active.set(id, { id, name, command, text, targets, ...lasting });
-  world.trace.record(
-    'kernel',
-    {
-      kind: 'fault',
-      id,
-      command,
-      state: 'injected',
-      text,
-      targets,
-      ...(lasting === undefined ? {} : { lasts: true }),
-      ...(outage === undefined ? {} : { outage }),
-    },
-    world.cause,
-  );
+  if (lasting !== undefined) {
+    const expiry = healsAt === undefined ? undefined : world.queue.schedule(healsAt, () => expire(world, book, id));
+    book.active.set(id, { id, name, command, text, targets, scope, expiry, ...lasting });
+  }
+  const facts = { fault: name, ...(scope && { scope }), ...(size && { size }), ...(healsAt && { healsAt }) };
+  const effects = { ...(lasting && { lasts: true as const }), ...(outage && { outage }) };
+  const record = { kind: 'fault', id, command, state: 'injected', text, targets, ...facts, ...effects } as const;
+  world.trace.record('kernel', record, world.cause);
+}
+
+function expire(world: World, book: FaultBook, id: string): void {
+  const fault = book.active.get(id);
+  if (fault !== undefined) heal(world, book, fault, { expired: true });
+  world.cause = undefined;
+}
+
+function heal(world: World, book: FaultBook, fault: ActiveFault, how?: { readonly expired: true }): void {
+  const { name, targets, text, scope } = fault;
+  const victims = scope === undefined ? { targets } : { targets: [scopeName(scope)], scope };
+  world.cause = newCause(world, { by: 'fault', state: 'healed', fault: name, text, ...victims, ...how });
+  endFault(world, book, fault);
 }
 
 /** Closes the faults that something else has ended. */
@@ -133,14 +162,17 @@ export function reviewFaults(world: World, book: FaultBook): void {
   for (const fault of [...book.active.values()]) if (fault.isOver?.() === true) endFault(world, book, fault);
 }
 
-function endFault(world: World, book: FaultBook, fault: ActiveFault): void {
+function endFault(world: World, book: FaultBook, fault: ActiveFault, isResized = false): void {
   const { id, command, targets } = fault;
   book.active.delete(id);
-  const text = fault.heal(world);
-  world.trace.record('kernel', { kind: 'fault', id, command, state: 'healed', text, targets }, world.cause);
+  world.queue.cancelIf(fault.expiry);
+  const text = fault.heal(world, isResized);
+  const record = { kind: 'fault', id, command, state: 'healed', text, targets } as const;
+  world.trace.record('kernel', { ...record, ...(isResized && { resized: true }) }, world.cause);
 }
 
 /** Throws a UsageError if the command would have no effect now. */
 export function checkFault(world: World, book: FaultBook, command: string): void {
-  if (healTargets(book.active, command) === undefined) describeFault(command, world);
+  if (healTargets(book.active, command) !== undefined) return;
+  describeFault(resizeTarget(book.active, command)?.command ?? command, world);
 }

@@ -1,4 +1,5 @@
 import { ChoiceLog } from '../choices.ts';
+import { Directory } from '../directory.ts';
 import { LOOKAHEAD, type Choices, type Micros } from '../env.ts';
 import { EventQueue } from '../event-queue.ts';
 import { applyEffect, applyTimer, recordEffect } from './effects.ts';
@@ -175,7 +176,10 @@ export class Kernel {
         this.#effectsHead++;
         this.#events++;
         const { process, result } = pending;
-        for (const effect of result.effects) applyEffect(world, process, effect, result.at);
+        for (const effect of result.effects) {
+          if (effect.kind !== 'directory') applyEffect(world, process, effect, result.at);
+          else if (world.directory.apply(effect.change)) reviewFaults(world, this.faults);
+        }
       } else {
         if (eventAt >= end) return;
         world.now = eventAt;
@@ -268,6 +272,9 @@ function createWorld({ seed, epoch, machines, choices = {} }: KernelOptions): Wo
     latencies: createLatencies(machines),
     tls: machines.tls,
     linkFaults: [],
+    podFaults: [],
+    directory: new Directory(),
+    startListeners: new Set(),
     groups: new Map(),
     muted: new Set(),
     endedGroups: new Set(),

@@ -56,6 +56,7 @@ export function createHost(spec: HostSpec, index: number): Host {
     services: createServices(spec.init),
     processes: new Map(),
     podAddresses: new Set(),
+    podUids: new Map(),
     listeners: new Map(),
     podPorts: new Map(),
     sockets: new Map(),
@@ -122,6 +123,7 @@ export function powerOff(world: World, host: Host): void {
   }
   for (const ip of host.podAddresses) world.addresses.delete(ip);
   host.podAddresses.clear();
+  host.podUids.clear();
   host.listeners.clear();
   host.podPorts.clear();
   host.sockets.clear();
@@ -252,6 +254,7 @@ function start(
     link,
     withParent: spec.withParent ?? false,
     isolation: spec.isolation,
+    pod: spec.cgroup?.pod?.uid,
     startedAt: world.now,
     children: new Map(),
     alive: true,
@@ -259,6 +262,7 @@ function start(
     paused: false,
     held: [],
     slow: 1,
+    workFactor: 1,
     backlog: [],
     turn: undefined,
     timers: new Map(),
@@ -274,6 +278,7 @@ function start(
   host.processes.set(name, process);
   world.processes.set(uid, process);
   world.endedGroups.delete(group);
+  if (process.pod !== undefined && process.ip !== host.ip) host.podUids.set(process.ip, process.pod);
   if (host.slowdowns.length > 0) setSlow(world, process);
   const { cgroup } = spec;
   if (cgroup !== undefined) createGroup(world, process, cgroup);
@@ -281,6 +286,7 @@ function start(
   deliver(world, process, { kind: 'start', start: { ...startInfo(world, process, cause), cgroup } });
   world.groups.set(group, (world.groups.get(group) ?? 0) + 1);
   recordStart(world, process, cause);
+  for (const listener of world.startListeners) listener(process);
 }
 
 function startInfo(world: World, process: Process, cause: string | undefined): StartInfo {

@@ -1,7 +1,7 @@
 import { rememberClosed } from './conntrack.ts';
 import { MILLISECOND, SECOND, type CloseReason, type MessageLabel, type Micros } from '../env.ts';
 import { countClosed } from './interfaces.ts';
-import { blockedAlong, sendAlong } from './network.ts';
+import { blockedOver, intercept, recordHeldBack, sendOver } from './pod-traffic.ts';
 import {
   deliver,
   type Blocked,
@@ -97,7 +97,10 @@ function enqueue(world: World, end: End, body: Message['body'], cause: string | 
   pipe.queue.push(message);
   if (pipe.ready && pipe.retry === undefined && pipe.inFlight === pipe.queue.length - 1) {
     transmit(world, end, message, sentAt, true);
-  } else if (pipe.ready) recordPacket(world, end, message, sentAt, undefined);
+  } else if (pipe.ready) {
+    recordPacket(world, end, message, sentAt, undefined);
+    if (body.kind === 'data') recordHeldBack(world, end.connection, pathFrom(end), cause);
+  }
 }
 
 /** Sends all waiting messages, unless the direction is stalled. */
@@ -112,7 +115,7 @@ export function pump(world: World, end: End): void {
 
 function transmit(world: World, end: End, message: Message, at: Micros, first: boolean): void {
   const pipe = end.out;
-  const passage = sendAlong(world, pathFrom(end), pipe.name, ++pipe.attempts);
+  const passage = sendOver(world, end.connection, pathFrom(end), pipe.name, ++pipe.attempts, message.cause);
   if (isBlocked(passage)) {
     if (first) recordPacket(world, end, message, at, undefined);
     stall(world, end, message, passage);
@@ -135,7 +138,8 @@ function sendCopy(world: World, from: End, message: Message, at: Micros, arrives
   recordPacket(world, from, message, at, arrives, true);
   world.queue.schedule(arrives, () => {
     const to = peerOf(from);
-    if (to === undefined || to.state === 'closed' || blockedAlong(world, pathFrom(from)) !== undefined) return;
+    if (to === undefined || to.state === 'closed' || blockedOver(world, from.connection, pathFrom(from)) !== undefined)
+      return;
     receive(world, from, to, message);
   });
 }
@@ -159,7 +163,7 @@ function arrive(world: World, from: End): void {
   const message = pipe.queue[0];
   const to = peerOf(from);
   if (message === undefined || to === undefined) return;
-  const blocked = blockedAlong(world, pathFrom(from));
+  const blocked = blockedOver(world, from.connection, pathFrom(from));
   if (blocked !== undefined) {
     stall(world, from, message, blocked);
     return;
@@ -173,7 +177,7 @@ function arrive(world: World, from: End): void {
     receive(world, from, to, message);
   }
   // The acknowledgement needs the path back.
-  const lost = blockedAlong(world, pathTo(from));
+  const lost = blockedOver(world, from.connection, pathTo(from));
   if (lost !== undefined) {
     stall(world, from, message, lost);
     return;
@@ -191,7 +195,11 @@ function hand(world: World, to: End, message: Message): void {
   world.hash.number(world.now);
   world.hash.number(message.packet);
   if (body.kind === 'data') {
-    deliver(world, to.process, { kind: 'message', end: to.key, payload: body.payload, cause });
+    const { connection } = to;
+    const taken =
+      to === connection.server ? intercept(world, connection, body.payload, message.packet, cause) : undefined;
+    if (taken === undefined) deliver(world, to.process, { kind: 'message', end: to.key, payload: body.payload, cause });
+    else if (taken.response) sendData(world, to, taken.response.payload, taken.response.label, cause, world.now);
     return;
   }
   finish(world, to, body.reason, cause, peerOf(to)?.alert);
@@ -264,7 +272,7 @@ function answerReset(world: World, from: End, to: End, message: Message): void {
 export function sendReset(world: World, closed: End, cause?: string): void {
   const other = peerOf(closed);
   if (other === undefined || other.state === 'closed') return;
-  const passage = sendAlong(world, pathFrom(closed), closed.out.name, ++closed.out.attempts);
+  const passage = sendOver(world, closed.connection, pathFrom(closed), closed.out.name, ++closed.out.attempts, cause);
   if (isBlocked(passage)) {
     // A lost packet is repeated at the peer's next probe, a blocked one only after the path works again.
     if (passage.why === 'loss') world.queue.schedule(world.now + SECOND, () => sendReset(world, closed, cause));
@@ -378,7 +386,7 @@ export function reviewConnections(world: World): void {
 export function reviewConnection(world: World, connection: Connection): void {
   const { client, server } = connection;
   if (server === undefined || client.state === 'opening') return;
-  const cut = blockedAlong(world, connection.path) ?? blockedAlong(world, connection.back);
+  const cut = blockedOver(world, connection, connection.path) ?? blockedOver(world, connection, connection.back);
   if (cut === undefined && connection.untranslated) {
     resetBoth(world, connection, client, server);
     return;

@@ -1,4 +1,6 @@
 import type { Action } from '../action.ts';
+import type { Directory } from '../directory.ts';
+import type { FaultHit } from '../fault-scope.ts';
 import type {
   CloseReason,
   Counter,
@@ -46,6 +48,10 @@ export interface World {
   readonly latencies: LatencyTable;
   readonly tls: Tls | undefined;
   readonly linkFaults: LinkFault[];
+  readonly podFaults: PodFault[];
+  readonly directory: Directory;
+  /** Faults that follow a workload hear of each process that starts. */
+  readonly startListeners: Set<(process: Process) => void>;
   /** Number of running processes per worker group. */
   readonly groups: Map<string, number>;
   /** Groups whose thread was lost before this time in the recorded run, which noticed it later. Their processes do nothing. */
@@ -111,6 +117,8 @@ export interface Host {
   /** Running processes by name. */
   readonly processes: Map<string, Process>;
   readonly podAddresses: Set<string>;
+  /** The UID of the Pod that has each of those addresses. */
+  readonly podUids: Map<string, string>;
   /** Listeners by `ip:port`, `0.0.0.0:port`, `ip|127.0.0.1:port` or `unix:path`. */
   readonly listeners: Map<string, Listener>;
   /** The ports that each pod's address has ever had open. A stand-in must not answer for a container that has crashed. */
@@ -166,6 +174,8 @@ export interface Slowdown {
   /** Name or program of the process. Undefined: all processes of the host. */
   readonly process: string | undefined;
   readonly times: number;
+  /** The factor also applies to the work that the process computes, not only to its events. */
+  readonly stretchesWork?: true;
 }
 
 export interface Process {
@@ -183,6 +193,8 @@ export interface Process {
   readonly link: ChildLink | undefined;
   readonly withParent: boolean;
   readonly isolation: Isolation | undefined;
+  /** For a container: the UID of its Pod. */
+  readonly pod: string | undefined;
   readonly startedAt: Micros;
   readonly children: Map<number, ChildLink>;
   alive: boolean;
@@ -192,6 +204,7 @@ export interface Process {
   held: ProcessEvent[];
   /** Factor by which the process is slower than normal. */
   slow: number;
+  workFactor: number;
   /** Events that wait because the process is slow. */
   backlog: ProcessEvent[];
   turn: Scheduled | undefined;
@@ -252,6 +265,7 @@ export interface DatagramSocket {
 
 /** What the machines on the way remember of one direction of a UDP exchange: conntrack. */
 export interface Flow {
+  readonly dial: Dial;
   readonly path: readonly Host[];
   /** Where its packets end. */
   readonly end: { readonly host: Host; readonly ip: string; readonly port: number; readonly loopback: boolean };
@@ -282,10 +296,25 @@ export interface ClosedConnection extends Omit<Tracking, 'replied'> {
   readonly at: Micros;
 }
 
-export interface Connection {
+/** A connection or a UDP exchange, as a fault on Pods sees it. */
+export interface Dial {
   readonly id: string;
   /** Decides its endpoint behind a Service and the fate of its packets. */
   readonly subject: string;
+  /** The hosts from the client to the server. */
+  readonly path: readonly Host[];
+  readonly dialled: string;
+  readonly clientIp: string;
+  /** Where the iptables rules sent it. Empty if they rejected or dropped it. */
+  readonly serverIp: string;
+  readonly isProbe: boolean;
+  /** Either one means that it uses TLS. */
+  readonly authorities?: string | undefined;
+  readonly serverCertificate?: string | undefined;
+}
+
+export interface Connection extends Dial {
+  serverIp: string;
   readonly protocol: Protocol;
   readonly dialled: string;
   readonly deadAfter: Micros;
@@ -386,7 +415,30 @@ export interface LinkFault {
   readonly duplicate: number;
 }
 
+/** A fault on the traffic of Pods. Unlike a link fault, it also acts within a host. */
+export interface PodFault {
+  readonly id: string;
+  /** Seeds its random choices. The ID would change when a proof leaves out an earlier fault. */
+  readonly key: string;
+  concerns(dial: Dial, isResponse: boolean): boolean;
+  readonly delay?: Micros;
+  readonly jitter?: Micros;
+  /** Lost packets per million. */
+  readonly loss?: number;
+  /** Looks at a client's message, and takes `share` per million of those for which it returns something. */
+  readonly answer?: (payload: string, dial: Dial) => Interception | undefined;
+}
+
+export interface Interception {
+  readonly share: number;
+  readonly hit: Pick<FaultHit, 'effect' | 'status'>;
+  /** Absent: the client gets nothing. */
+  readonly response?: { readonly payload: string; readonly label: MessageLabel };
+}
+
 export type Blocked = {
+  /** The ID of a fault on Pods. The link between the two hosts works. */
+  readonly fault?: string;
   readonly where: readonly [string, string];
   readonly why: DropReason;
   readonly table?: TrackingLimit;
@@ -469,6 +521,7 @@ export function setSlow(world: World, process: Process): void {
   const { slowdowns } = process.host;
   const concerned = slowdowns.filter(({ process: which }) => which === undefined || isCalled(process, which));
   process.slow = concerned.reduce((product, { times }) => product * times, 1);
+  process.workFactor = concerned.reduce((product, each) => product * (each.stretchesWork ? each.times : 1), 1);
   if (process.slow > 1 || isPaused(process)) return;
   forgetTurn(world, process);
   const { backlog } = process;

@@ -40,6 +40,8 @@ export function decodeFrame(payload: string): Frame {
   };
 }
 
+export const isRequest = (payload: string): boolean => /^\d+\{"t":"request"/.test(payload);
+
 /** The message belongs to an earlier request. Messages of other protocols never do. */
 export const continuesExchange = (payload: string): boolean => /^\d+\{"t":"(?:data|end|cancel)"/.test(payload);
 

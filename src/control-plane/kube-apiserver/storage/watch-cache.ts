@@ -62,6 +62,8 @@ export class WatchCache {
   readonly prefix: string;
   /** Hears each deletion, also across new lists. */
   onDeleted: ((key: string) => void) | undefined;
+  /** Called after each list, before any later change. */
+  onListed: (() => void) | undefined;
   readonly #env: Env;
   readonly #etcd: EtcdApi;
   readonly #hub: WatchHub;
@@ -255,6 +257,7 @@ export class WatchCache {
     this.#ring = [];
     this.#ready = true;
     this.#generation++;
+    this.onListed?.();
     this.#unsubscribe = this.#hub.subscribe({
       prefix: this.prefix,
       nextRevision: () => this.#revision + 1,

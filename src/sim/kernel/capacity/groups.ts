@@ -20,6 +20,7 @@ export function createGroup(world: World, { name, host }: Process, spec: GroupSp
     cpu: new CpuGroup(world.now),
     idleRate: Math.min(spec?.idle.cpu ?? 0, spec?.limits.cpu ?? Infinity),
     memory: spec?.idle.memory ?? 0,
+    leaked: 0,
     processes: spec === undefined ? 0 : 1,
     waiting: 0,
     isShort: false,
@@ -84,12 +85,12 @@ export function changeGroup(
   reviewSoon(world, host);
   switch (op.op) {
     case 'compute':
-      changeWork((cpu) => cpu.add(op.id, op.work, op.threads, at));
+      changeWork((cpu) => cpu.add(op.id, op.work * process.workFactor, op.threads, at));
       return changeWork((cpu) => cpu.backdate(op.id, world.now));
     case 'cancel':
       return changeWork((cpu) => cpu.remove(op.id, world.now));
     case 'spend':
-      return changeWork((cpu) => cpu.owe(op.work));
+      return changeWork((cpu) => cpu.owe(op.work * process.workFactor));
     case 'occupy':
       changeWork((cpu) => (cpu.endless += op.threads));
       return publishSoon(world, host);
@@ -99,11 +100,25 @@ export function changeGroup(
       group.processes = op.processes;
       return publishSoon(world, host);
     case 'hold':
-      if (Math.abs(op.bytes - group.memory) >= NOTABLE_BYTES) publishSoon(world, host);
-      capacity.memory += op.bytes - group.memory;
-      group.memory = op.bytes;
+      setMemory(world, host, group, op.bytes + group.leaked);
       group.waiting = op.waiting;
   }
+}
+
+/** Adds to a container's memory without its program knowing. A negative amount frees at most what has leaked. */
+export function leakMemory(world: World, { name, host }: Process, bytes: number): void {
+  const group = host.capacity.groups.get(name);
+  if (group === undefined) return;
+  const change = Math.max(bytes, -group.leaked);
+  group.leaked += change;
+  setMemory(world, host, group, group.memory + change);
+  reviewSoon(world, host);
+}
+
+function setMemory(world: World, host: Host, group: Group, bytes: number): void {
+  if (Math.abs(bytes - group.memory) >= NOTABLE_BYTES) publishSoon(world, host);
+  host.capacity.memory += bytes - group.memory;
+  group.memory = bytes;
 }
 
 function resize(world: World, host: Host, { name, limits, pod }: Extract<ResourceOp, { op: 'resize' }>): void {

@@ -17,6 +17,8 @@ export interface Group {
   /** Thousandths of a core while it has no work. */
   readonly idleRate: number;
   memory: number;
+  /** The part of `memory` that a fault has added. */
+  leaked: number;
   processes: number;
   /** Requests in the process's own queues. */
   waiting: number;

@@ -1,0 +1,78 @@
+import type { Dial, Interception } from '../kernel/world.ts';
+import { decodeFrame, encodeFrame, isRequest } from '../net/http-frame.ts';
+import { SCHEME_HEADER } from '../net/http.ts';
+import { usage, UsageError, type Fault } from './fault.ts';
+import { ALL_PACKETS } from '../kernel/pod-traffic.ts';
+import { parsePercent, SHARE } from './link.ts';
+import { SCOPE_USAGE, scopeName, type Scope } from './pod-target.ts';
+import { disturbPods, isCallTo, parseTraffic } from './traffic.ts';
+
+interface HttpError {
+  readonly scope: Scope;
+  readonly status: number;
+  /** Per million. */
+  readonly share: number;
+}
+
+/** The models of databases frame their own protocols like HTTP, but with other methods or paths. */
+const HTTP_METHODS = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']);
+
+export const httpErrorFault: Fault<HttpError> = {
+  name: 'http-error',
+  label: 'Return errors',
+  usage: `http-error <status> [<percent>%] ${SCOPE_USAGE}`,
+  summary: 'answers a share of plain HTTP requests with an error status',
+  onMap: {
+    group: 'app',
+    key: '5',
+    icon: 'flag',
+    on: ['pods', 'service', 'call'],
+    command: (where) => `http-error 503 30% ${where}`,
+  },
+  sizes: SHARE,
+  parse([code, ...words], scene) {
+    const [percent = ''] = words;
+    const hasShare = /^[\d.-]+%?$/.test(percent);
+    if (code === undefined || words.length <= Number(hasShare)) throw usage(httpErrorFault);
+    if (!/^[45]\d\d$/.test(code)) throw new UsageError(`the status must be between 400 and 599, not "${code}"`);
+    const share = hasShare ? parsePercent(percent, 'the share') : ALL_PACKETS;
+    return { status: Number(code), share, scope: parseTraffic(words.slice(Number(hasShare)), scene) };
+  },
+  targets: () => [],
+  describe: ({ scope, status, share }) =>
+    `${scopeName(scope)} returns ${status} for ${share === ALL_PACKETS ? 'all' : `${share / 10_000}% of`} requests`,
+  follows: ({ scope: { caller, target } }) => [
+    'The application never sees those requests. TLS and protocols other than HTTP pass untouched.',
+    caller === undefined && target.kind !== 'Service'
+      ? "The kubelet's HTTP probes get the errors too."
+      : "The kubelet's probes aren't affected.",
+  ],
+  inject: (world, args, id) =>
+    disturbPods(
+      world,
+      id,
+      args.scope,
+      {
+        concerns: (dial) => isCallTo(world.directory, args.scope, dial),
+        answer: (payload, dial) => errorFor(payload, dial, args),
+      },
+      `${scopeName(args.scope)} no longer returns ${args.status}`,
+    ),
+};
+
+function errorFor(
+  payload: string,
+  { authorities, serverCertificate }: Dial,
+  { status, share }: HttpError,
+): Interception | undefined {
+  if (!isRequest(payload) || (authorities ?? serverCertificate) !== undefined) return undefined;
+  const { id, head } = decodeFrame(payload);
+  const isHttp = head.t === 'request' && HTTP_METHODS.has(head.m) && head.p.startsWith('/');
+  if (!isHttp || head.h?.[SCHEME_HEADER] === 'https') return undefined;
+  const answer = encodeFrame(id, { t: 'answer', c: status, h: { 'content-type': 'text/plain' } }, `HTTP ${status}\n`);
+  return {
+    share,
+    hit: { effect: 'http-error', status },
+    response: { payload: answer, label: { status, shape: 'answer' } },
+  };
+}
