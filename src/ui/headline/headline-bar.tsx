@@ -1,5 +1,5 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import { SECOND } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
 import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
 import { causeOf, restOf, sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
@@ -7,8 +7,7 @@ import { leavesRoomForOutcome, useOutcome } from './use-outcome.ts';
 import { BootProgress, Invitation, PathButtons, useShowsInvitation } from './invitation.tsx';
 import { useSpoken } from './use-spoken.ts';
 import { useHasTriedOpening } from '../examples/opening.ts';
-import { nextNotice } from '../session/skip.ts';
-import type { Run } from '../session/run.ts';
+import { skipWait } from './skip-wait.ts';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
 import { ProveButton } from '../proof/prove-button.tsx';
@@ -66,7 +65,7 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
               </p>
               <Buttons
                 headline={answer ? { ...headline, bad: false } : headline}
-                readHeadline={() => read().headline}
+                readHeadline={() => read(moment.fresh).headline}
               />
               {answer && <PathButtons isDue />}
             </>
@@ -122,8 +121,8 @@ interface Reading {
   readonly moment: Moment;
 }
 
-/** `read` gives the current headline without waiting for the next render. */
-function useHeadline(): Reading & { readonly read: () => Reading } {
+/** `read` gives the current headline without waiting for the next render. A skip passes `fresh`, so that its speed doesn't revive old news. */
+function useHeadline(): Reading & { readonly read: (fresh?: Micros) => Reading } {
   const { trace, options } = useRun();
   const tick = useTrace(({ ticks, status }) =>
     stepOf(status, SECOND / 2, status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`),
@@ -135,7 +134,7 @@ function useHeadline(): Reading & { readonly read: () => Reading } {
   const epoch = options.recording?.epoch ?? options.epoch;
   return useMemo(() => {
     void tick;
-    const read = (): Reading => {
+    const read = (fresh?: Micros): Reading => {
       const { model, status } = trace.getState();
       const { world, history } = model;
       const moment = {
@@ -143,7 +142,7 @@ function useHeadline(): Reading & { readonly read: () => Reading } {
         history,
         now: status.now,
         epoch,
-        fresh: freshAt(status.running ? status.speed : 1),
+        fresh: fresh ?? freshAt(status.running ? status.speed : 1),
         hidesDiagnosis: veil === 'exercise',
       };
       const headline = explained === undefined ? headlineOf(moment) : headlineOfTarget(moment, explained);
@@ -151,23 +150,6 @@ function useHeadline(): Reading & { readonly read: () => Reading } {
     };
     return { ...read(), read };
   }, [trace, tick, epoch, explained, veil]);
-}
-
-/** A skip stops at every notice. During a countdown, this goes on past those that leave the status line as it was. */
-async function skipWait(
-  { playhead, trace }: Run,
-  { next, says }: Headline,
-  readHeadline: () => Headline,
-): Promise<void> {
-  const until = next && next.at + next.margin;
-  for (;;) {
-    const from = trace.getState().status.now;
-    if (!(await playhead.skip(until)) || until === undefined) return;
-    const { now } = trace.getState().status;
-    if (now <= from || now >= until || nextNotice(trace, from, until) === undefined) return;
-    const current = readHeadline();
-    if (current.says !== says || current.next?.text !== next?.text) return;
-  }
 }
 
 interface ButtonsProps {

@@ -1,6 +1,8 @@
 // A lesson pauses its run while a question is open, and skips long waits.
 import { goalsOf } from '../../course/goals.ts';
-import { MINUTE } from '../../sim/env.ts';
+import type { Step } from '../../course/lesson.ts';
+import { allowanceOf } from '../../course/step-watch.ts';
+import { MINUTE, type Micros } from '../../sim/env.ts';
 import type { Session } from '../../sim/session.ts';
 import { reportUnexpected } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
@@ -105,6 +107,13 @@ function stateIs({ state }: Run, holds: (state: RunState) => boolean): Promise<v
       resolve();
     });
   });
+}
+
+/** A step that takes longer than its solution may take is waiting for the learner, so skipping further wouldn't help. */
+export function skipLimitOf({ goal, solution }: Step): Micros {
+  if (goal === undefined) return MAX_SKIP;
+  const waits = solution.filter((command) => command.kind === 'wait' || command.kind === 'run');
+  return Math.min(MAX_SKIP, Math.max(MINUTE, allowanceOf({ ...goal, stages: [...waits, ...goal.stages] })));
 }
 
 /** The page's skip stops at each notice. This one goes on while `isWanted`, unless the user stops it. */

@@ -16,7 +16,7 @@ import { BUILDER } from './address.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { Judges } from './judges.ts';
 import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
-import { Pace, skipToNextGoal, skipWait } from './pace.ts';
+import { Pace, skipLimitOf, skipToNextGoal, skipWait } from './pace.ts';
 import { keepPlace, NO_HELP, type Guesses, type Help, type Place, type Resume } from './place.ts';
 import { isInRound, mustHold, partsUpTo, positionOf, veilOf, type Position } from './position.ts';
 import { valueOf } from './predictions.ts';
@@ -205,6 +205,7 @@ export class Player {
     await skipWait(
       shown.run,
       () => this.shown === shown && shown.judge.results[position.index]?.doneAt === undefined && this.#speed === speed,
+      skipLimitOf(position.step),
     );
   }
 

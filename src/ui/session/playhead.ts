@@ -27,8 +27,8 @@ export interface Playhead {
   step(): void;
   stepBack(): void;
   setSpeed(speed: Speed): void;
-  /** To the next notice, or to a time if no notice comes before it. Resolves to false if it does not get there. */
-  skip(until: Micros | undefined): Promise<boolean>;
+  /** To the next notice, or to a time if no notice comes before it. Resolves to false if it does not get there. `isDone` ends a skip of the present early. */
+  skip(until: Micros | undefined, isDone?: () => boolean): Promise<boolean>;
   stopSkip(pause?: boolean): Promise<void>;
 }
 
@@ -90,9 +90,9 @@ export function createPlayhead(run: RunStores, control: Control): Playhead {
       else if (replay !== undefined) replay.speed = speed;
       else show({ model, status: { ...status, speed } });
     },
-    async skip(until) {
+    async skip(until, isDone) {
       const { now, running } = trace.getState().status;
-      if (!isPast(trace.getState())) return skip.start(until);
+      if (!isPast(trace.getState())) return skip.start(until, isDone);
       lookAt((nextNotice(trace, now, until)?.at ?? until ?? Infinity) + AFTER_NOTICE);
       if (running && isPast(trace.getState())) replay = startReplay(trace, backToNow);
       return true;

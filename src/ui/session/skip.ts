@@ -21,8 +21,8 @@ export function nextNotice(trace: TraceStore, after: Micros, until: Micros | und
 
 /** Runs the present at full speed to the next notice, the end of kubeadm's wait, or a given time. Then the run goes on as before. */
 export interface Skip {
-  /** Resolves at the end. False: it could not start, or somebody has stopped it. */
-  start(until: Micros | undefined): Promise<boolean>;
+  /** Resolves at the end. False: it could not start, or somebody has stopped it. `isDone` is checked after each step. */
+  start(until: Micros | undefined, isDone?: () => boolean): Promise<boolean>;
   /** Resolves when the run has its old speed again. `pause`: it stays paused. */
   stop(pause?: boolean): Promise<void>;
 }
@@ -34,12 +34,19 @@ interface Active {
 
 export function createSkip(run: RunStores): Skip {
   let active: Active | undefined;
-  const skip = async (session: Session, until: Micros | undefined, own: Active): Promise<void> => {
+  const skip = async (
+    session: Session,
+    until: Micros | undefined,
+    own: Active,
+    isDone: () => boolean,
+  ): Promise<void> => {
     const { now: from, running, speed } = await session.status();
     const end = Math.min(until ?? Infinity, from + MAX_SKIP);
     const waitingHost = (): string | undefined => kubeadmWaitOf(run.trace.getState().live.model.world)?.host;
     const awaited = waitingHost();
+    let hasEnded = false;
     const isOver = (): boolean =>
+      hasEnded ||
       own.wish !== undefined ||
       (awaited !== undefined && waitingHost() !== awaited) ||
       nextNotice(run.trace, from, until) !== undefined;
@@ -51,6 +58,7 @@ export function createSkip(run: RunStores): Skip {
       await last;
       last = step;
       while (!isOver() && !hasSeen(run.trace, at - STEP)) await new Promise((resolve) => setTimeout(resolve, 4));
+      hasEnded = isDone();
     }
     await last;
     await session.setSpeed(speed);
@@ -59,13 +67,13 @@ export function createSkip(run: RunStores): Skip {
       tell(run, `Nothing new has happened in ${MAX_SKIP / MINUTE} minutes.`, false);
   };
   return {
-    async start(until) {
+    async start(until, isDone = () => false) {
       const { session, replaying } = run.state.getState();
       if (session === undefined || replaying || active !== undefined) return false;
       const own: Active = {};
       active = own;
       run.state.setState({ skipping: true });
-      own.done = skip(session, until, own)
+      own.done = skip(session, until, own, isDone)
         .catch((error: unknown) => tell(run, messageOf(error), true))
         .finally(() => {
           active = undefined;
