@@ -2,20 +2,22 @@
 import type { Pod } from '../../api/types.gen.ts';
 import { personBehind } from '../../observe/diagnosis/blame.ts';
 import { processOf } from '../../observe/model/leaders.ts';
+import type { LifecycleEntry } from '../../observe/model/pod-lifecycles.ts';
 import { runtimeUid } from '../../observe/model/sandboxes.ts';
 import type { Cause, SandboxLoss, SandboxState, World } from '../../observe/model/world.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
-import type { Micros } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { runningContainers } from './containers.ts';
 
 /**
  * - `stopping`: the old sandbox is still there, or no new one has been built yet.
  * - `restarting`: there is a new sandbox, but not all of its containers run.
+ * - `back-off`: as `restarting`, and the kubelet is delaying a container because of its earlier restarts.
  * - `recovered`: they all do.
  * - `ended`: the Pod has failed or finished, so it gets no new sandbox.
  */
-export type LossPhase = 'stopping' | 'restarting' | 'recovered' | 'ended';
+export type LossPhase = 'stopping' | 'restarting' | 'back-off' | 'recovered' | 'ended';
 
 export interface LossAnswer {
   readonly phase: LossPhase;
@@ -58,6 +60,8 @@ export function answerOfSandboxLoss(facts: Observed, pod: Partial<Pod>): LossAns
     (entry) => entry.type === 'container' && entry.at > builtAt && isOwnExit(entry.container),
   );
   if (hasExitedSince || sandbox.state === 'gone') return undefined;
+  const backOff = backOffIn(later, name);
+  if (backOff !== undefined) return { ...known, ...backOff };
   const running = runningContainers(world, sandbox.uid);
   const isRecovered = pod.spec?.containers.every((spec) =>
     running.some(({ id }) => id === sandbox.containers.get(spec.name)?.id),
@@ -70,6 +74,20 @@ export function answerOfSandboxLoss(facts: Observed, pod: Partial<Pod>): LossAns
     more: `Its containers ${isRecovered ? 'restarted' : 'are restarting'}${address}.`,
     at: Math.max(builtAt, ...running.map(({ at }) => at)),
   };
+}
+
+/** Finds a container whose latest entry is a restart back-off. */
+function backOffIn(entries: readonly LifecycleEntry[], pod: string): Omit<LossAnswer, 'cause'> | undefined {
+  for (const entry of new Map(entries.map((each) => [each.container, each])).values()) {
+    if (entry.type !== 'pod.step' || entry.detail !== 'CrashLoopBackOff' || entry.wait === undefined) continue;
+    return {
+      phase: 'back-off',
+      says: `Pod ${pod} has a new sandbox, but container ${entry.container} is in CrashLoopBackOff.`,
+      more: `It has already restarted recently, so the kubelet waits at least ${entry.wait / SECOND} s this time.`,
+      at: entry.at,
+    };
+  }
+  return undefined;
 }
 
 /** What the node does about it. This holds both as a forecast and right after the kill. */

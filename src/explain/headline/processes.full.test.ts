@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { must } from '../../lib/assert.ts';
 import { SECOND } from '../../sim/env.ts';
+import { rowsOf } from '../../ui/inside/runtime/processes.ts';
 import { followsLoss } from '../answers/sandbox.ts';
 import { asked, podsOfApp } from '../questions/asked.testing.ts';
 import { podSpec, Watched } from './watched.testing.ts';
@@ -54,6 +55,17 @@ describe('a killed process', { timeout: 60_000 }, () => {
     expect(pod().status.containerStatuses[0].restartCount).toBe(2);
     expect(run.text).toMatch(/^Pod \S+ has a new sandbox/);
     await run.until(/^All is well/, 15);
+  });
+
+  test('a container that restarted just before is shown to be in back-off', async () => {
+    await start();
+    run.cluster.fault(`kill worker-1/${sandbox().containers.get('main').id}`);
+    await run.until(/restarted container main/);
+    run.cluster.fault(`kill ${sandbox().pause.id}`);
+    expect(await run.until(/container main is in CrashLoopBackOff.*at least 10 s/)).toMatchObject({ waits: true });
+    await run.cluster.runFor(2 * SECOND);
+    expect(rowsOf(run.model.world, pod(), 'worker-1').at(-1)).toMatchObject({ waitReason: 'CrashLoopBackOff' });
+    await run.until(/has a new sandbox.*Its containers restarted/);
   });
 
   test('pause ends a Pod with restartPolicy Never', async () => {

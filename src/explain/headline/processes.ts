@@ -30,7 +30,7 @@ function lostSandboxes(moment: Moment): Headline[] {
       sandbox.loss && answerOfSandboxLoss(moment, readAs('pods', world.pods.get(PREFIX.pods + sandbox.pod)));
     if (answer === undefined) continue;
     const { phase, says, more, at, cause } = answer;
-    const waits = phase === 'stopping' || phase === 'restarting';
+    const waits = phase !== 'recovered' && phase !== 'ended';
     if (!waits && now - at > fresh) continue;
     // A sandbox that stays lost has a reason, such as a stopped kubelet, which then matters more.
     const rank = now - at > fresh ? Rank.pods : Rank.news;

@@ -138,7 +138,7 @@ function namesOf(isolation: Isolation | undefined, isWanted: (owner: number | un
 function presentStep(records: Records, pod: Partial<Pod>, host: string): RuntimeStep {
   const loss = answerOfSandboxLoss(records, pod);
   if (loss !== undefined && loss.phase !== 'recovered')
-    return { stage: 'present', title: loss.says, text: '', failed: true };
+    return { stage: 'present', title: loss.says, text: loss.phase === 'back-off' ? loss.more : '', failed: true };
   const rows = rowsOf(records.world, pod, host);
   const main = rows.find(({ container, pid }) => pid && pod.spec?.containers.some(({ name }) => name === container));
   if (main === undefined) {

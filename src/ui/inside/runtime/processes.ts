@@ -1,6 +1,7 @@
 // A Pod's processes at one moment, with the namespaces that the runtime gave them.
 import type { Pod } from '../../../api/types.gen.ts';
 import { runningContainers } from '../../../explain/answers/containers.ts';
+import { statusesOf } from '../../../observe/diagnosis/pod-report.ts';
 import { processOf } from '../../../observe/model/leaders.ts';
 import { livingProcessesOf, runtimeUid } from '../../../observe/model/sandboxes.ts';
 import type { World } from '../../../observe/model/world.ts';
@@ -17,6 +18,8 @@ export interface ProcessRow {
   readonly name: string;
   /** Undefined: it isn't running. */
   readonly pid: number | undefined;
+  /** Why the kubelet isn't starting the container, such as `CrashLoopBackOff`. */
+  readonly waitReason?: string | undefined;
   readonly isolation?: Isolation | undefined;
   /** In millicores and bytes. A limit of 0 means none. */
   readonly usage?: Readonly<Record<'cpu' | 'memory', { readonly used: number | undefined; readonly limit: number }>>;
@@ -61,7 +64,8 @@ export function rowsOf(world: World, pod: Partial<Pod>, host: string): ProcessRo
       image: spec.image,
       name: id ?? spec.name,
     };
-    return [{ role: 'container', ...names, pid, isolation, usage }];
+    const waitReason = statusesOf(pod).find(({ name }) => name === spec.name)?.state?.waiting?.reason;
+    return [{ role: 'container', ...names, pid, waitReason, isolation, usage }];
   });
   // A debug container follows its target, so that their PID namespace can be one box.
   const placeOf = (row: ProcessRow): number => {
