@@ -83,7 +83,7 @@ function backOffIn(entries: readonly LifecycleEntry[], pod: string): Omit<LossAn
     return {
       phase: 'back-off',
       says: `Pod ${pod} has a new sandbox, but container ${entry.container} is in CrashLoopBackOff.`,
-      more: `It has already restarted recently, so the kubelet waits at least ${entry.wait / SECOND} s this time.`,
+      more: `It restarted recently, so the kubelet waits at least ${entry.wait / SECOND} s.`,
       at: entry.at,
     };
   }

@@ -64,7 +64,7 @@ describe('a killed process', { timeout: 60_000 }, () => {
     run.cluster.fault(`kill ${sandbox().pause.id}`);
     expect(await run.until(/container main is in CrashLoopBackOff.*at least 10 s/)).toMatchObject({ waits: true });
     await run.cluster.runFor(2 * SECOND);
-    expect(rowsOf(run.model.world, pod(), 'worker-1').at(-1)).toMatchObject({ waitReason: 'CrashLoopBackOff' });
+    expect(rowsOf(run.model.world, pod(), 'worker-1').at(-1)).toMatchObject({ isInBackOff: true });
     await run.until(/has a new sandbox.*Its containers restarted/);
   });
 

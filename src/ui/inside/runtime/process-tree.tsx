@@ -57,7 +57,7 @@ export function ProcessTree({ rows, current, offer, host, step, targetOf }: Proc
         if (pid === undefined)
           return (
             <p key={container ?? role + index} {...look} data-absent data-failed={index === current && step.failed}>
-              {label} <small>{row.waitReason ?? 'not running'}</small>
+              {label} <small>{row.isInBackOff ? 'in back-off' : 'not running'}</small>
             </p>
           );
         return [

@@ -18,8 +18,8 @@ export interface ProcessRow {
   readonly name: string;
   /** Undefined: it isn't running. */
   readonly pid: number | undefined;
-  /** Why the kubelet isn't starting the container, such as `CrashLoopBackOff`. */
-  readonly waitReason?: string | undefined;
+  /** The kubelet is delaying the container's next start or image pull. */
+  readonly isInBackOff?: boolean;
   readonly isolation?: Isolation | undefined;
   /** In millicores and bytes. A limit of 0 means none. */
   readonly usage?: Readonly<Record<'cpu' | 'memory', { readonly used: number | undefined; readonly limit: number }>>;
@@ -65,7 +65,7 @@ export function rowsOf(world: World, pod: Partial<Pod>, host: string): ProcessRo
       name: id ?? spec.name,
     };
     const waitReason = statusesOf(pod).find(({ name }) => name === spec.name)?.state?.waiting?.reason;
-    return [{ role: 'container', ...names, pid, waitReason, isolation, usage }];
+    return [{ role: 'container', ...names, pid, isInBackOff: waitReason?.endsWith('BackOff'), isolation, usage }];
   });
   // A debug container follows its target, so that their PID namespace can be one box.
   const placeOf = (row: ProcessRow): number => {
