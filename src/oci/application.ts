@@ -5,7 +5,6 @@ import { MILLISECOND, SECOND } from '../lib/time.ts';
 import { parseUrl } from '../lib/url.ts';
 import {
   APPLICATION_FIELDS,
-  DEFAULT_TIMEOUT,
   fits,
   formsOf,
   MAX_ENTRIES,
@@ -118,9 +117,13 @@ function* nameProblems(name: string, section: string, field: string, root: Recor
 const isFixed = (template: string | undefined): template is string =>
   template !== undefined && placeholdersIn(template).length === 0;
 
+export function isTimeout(text: string): boolean {
+  const duration = /^\d+(\.\d+)?m?s$/.test(text) ? parseDuration(text) : 0;
+  return duration >= MILLISECOND && duration <= MAX_TIMEOUT_SECONDS * SECOND;
+}
+
 function* timeoutProblems(timeout: string | undefined, field: string): Problems {
-  const duration = parseDuration(timeout ?? DEFAULT_TIMEOUT);
-  if (duration < MILLISECOND || duration > MAX_TIMEOUT_SECONDS * SECOND)
+  if (isFixed(timeout) && !isTimeout(timeout))
     yield `${field}.timeout must be a duration from 1ms to ${MAX_TIMEOUT_SECONDS}s`;
 }
 

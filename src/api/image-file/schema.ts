@@ -97,9 +97,10 @@ const responseFields = (placeholders: readonly PlaceholderKind[]): Record<string
 
 const FALLIBLE: Record<string, Schema> = {
   timeout: {
-    description: `How long to wait, including the DNS lookup. Default: ${DEFAULT_TIMEOUT}.`,
+    description: `How long to wait, including the DNS lookup. It can be \${env:NAME}. Default: ${DEFAULT_TIMEOUT}.`,
     type: ['string'],
-    pattern: patternOf(/^\d{1,5}(\.\d{1,3})?m?s$/),
+    pattern: patternOf(/^(\d{1,5}(\.\d{1,3})?m?s|\$\{env:.*\})$/),
+    placeholders: ['env'],
     expected: 'a duration such as 500ms or 2s',
   },
   failure: {

@@ -2,7 +2,7 @@
 import { parseDuration } from '../../lib/duration.ts';
 import { isObject, readJson } from '../../lib/json.ts';
 import { hostHeader, parseUrl } from '../../lib/url.ts';
-import { parseAddress, REDIS_PORT, type Counter, type Dependency } from '../../oci/application.ts';
+import { isTimeout, parseAddress, REDIS_PORT, type Counter, type Dependency } from '../../oci/application.ts';
 import { DEFAULT_TIMEOUT } from '../../api/image-file/schema.ts';
 import { placeholdersIn } from '../../api/image-file/placeholders.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -47,11 +47,14 @@ const isNoAnswer = (answer: unknown): answer is NoAnswer => isObject(answer) && 
 
 /** The DNS lookup and the exchange share one timeout. */
 async function contact<T>(
-  task: Task,
+  visit: Visit,
   { host, port }: Address,
-  timeout = DEFAULT_TIMEOUT,
+  timeoutTemplate = DEFAULT_TIMEOUT,
   exchange: (ip: string, remaining: Micros) => Promise<T | NoAnswer>,
 ): Promise<T> {
+  const { task } = visit;
+  const timeout = render(timeoutTemplate, { visit });
+  if (!isTimeout(timeout)) throw new Unavailable(`invalid timeout "${timeout}": use a duration from 1ms to 60s`);
   const deadline = task.env.uptime() + parseDuration(timeout);
   const ip = await lookUpHost(task, host, timeout);
   const answer = await exchange(ip, Math.max(1, deadline - task.env.uptime()));
@@ -65,12 +68,14 @@ export async function callDependency(visit: Visit, { url, tcp = '', timeout }: D
   const { task } = visit;
   if (url === undefined) {
     const address = locate(visit, tcp, parseAddress);
-    await contact(task, address, timeout, (ip, remaining) => reach(task, ip, address.port, remaining));
+    await contact(visit, address, timeout, (ip, remaining) => reach(task, ip, address.port, remaining));
     return 'connected';
   }
   const target = locate(visit, url, parseUrl);
   const request = { method: 'GET', path: target.path, headers: { host: hostHeader(target) } };
-  const reply = await contact(task, target, timeout, (ip, remaining) => ask(task, ip, target.port, request, remaining));
+  const reply = await contact(visit, target, timeout, (ip, remaining) =>
+    ask(task, ip, target.port, request, remaining),
+  );
   if (reply.status >= 400) throw new Unavailable(`${target.host}:${target.port}: responded with ${reply.status}`);
   return reply.body.replace(/\n$/, '');
 }
@@ -83,7 +88,7 @@ async function countInRedis(
   const { task } = visit;
   const address = locate(visit, redis, (text) => parseAddress(text, REDIS_PORT));
   const request = { method: argv[0], path: argv[1], body: JSON.stringify(argv) };
-  const { body } = await contact(task, address, timeout, (ip, remaining) =>
+  const { body } = await contact(visit, address, timeout, (ip, remaining) =>
     ask(task, ip, address.port, request, remaining),
   );
   const reply = readJson(body);
