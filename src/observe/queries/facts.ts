@@ -7,7 +7,7 @@ import { foldLoad } from '../model/fold-traffic.ts';
 import { NoticeFinder } from '../notices/finder.ts';
 import { NOTICE_RULES } from '../notices/index.ts';
 import type { Notice } from '../notices/notice.ts';
-import { STORE_NOTES, type Change, type StoredObject } from '../store/store.ts';
+import { STORE_NOTES, type Change, type Store, type StoredObject } from '../store/store.ts';
 import type { Objects, Stored } from '../store/stored.ts';
 import { BrowserFacts } from './browser-facts.ts';
 import { Chains } from './chains.ts';
@@ -15,6 +15,8 @@ import { VisitTally } from './visit-tally.ts';
 
 type Note<T extends TraceNote['type']> = Extract<TraceNote, { type: T }>;
 type Timed<T> = T & { readonly at: Micros };
+
+export type FaultRecord = Extract<TraceEvent, { kind: 'fault' }>;
 
 export interface Write {
   readonly at: Micros;
@@ -63,12 +65,12 @@ export class Facts implements Objects {
   readonly members = new Map<string, Member>();
   /** Running containers by id, with the version of the kubelet that started them. */
   readonly containers = new Map<string, Note<'container'> & { readonly kubeletVersion: string | undefined }>();
-  readonly faults = new Map<string, Extract<TraceEvent, { kind: 'fault' }>>();
+  readonly faults = new Map<string, FaultRecord>();
   /** The last revision that a process has seen, by `process resource`. */
   readonly beliefs = new Map<string, number>();
   readonly chains = new Chains();
   readonly writes: Write[] = [];
-  readonly injections: Timed<{ readonly command: string }>[] = [];
+  readonly injections: FaultRecord[] = [];
   readonly exits: Timed<{ readonly process: ProcessId; readonly program: string }>[] = [];
   readonly visits: Timed<Note<'internet'>>[] = [];
   readonly tally = new VisitTally();
@@ -95,6 +97,10 @@ export class Facts implements Objects {
     this.objects = this.#finder.store.objects;
     const podOf = (process: ProcessId) => this.containers.get(process.slice(process.indexOf('/') + 1));
     this.browser = new BrowserFacts({ objects: this.objects, podOf });
+  }
+
+  get store(): Store {
+    return this.#finder.store;
   }
 
   see(event: TraceEvent): void {

@@ -1,7 +1,10 @@
 // Queries about machines, processes, faults and etcd.
 import { Ports } from '../../api/ports.ts';
+import { podsOf } from '../../sim/faults/pod-target.ts';
+import { directoryOf } from '../selectors/directory.ts';
+import { isPod } from './activity.ts';
 import { parseSelection, selectFrom } from './objects.ts';
-import { from, hostOf, type Facts, type Member } from './facts.ts';
+import { from, hostOf, type Facts, type FaultRecord, type Member } from './facts.ts';
 import { sortedSet, type NamedQuery } from './query.ts';
 
 function membersWhere({ members }: Facts, isSo: (member: Member) => boolean): string[] {
@@ -41,6 +44,25 @@ function hostsRunning(facts: Facts, name: string, version: string | undefined): 
   return hosts.filter((host) => normalized(facts.versionOf(host, name)).startsWith(normalized(version)));
 }
 
+/** A fault on Pods also matches as `pause worker-1/ID`, so that a goal accepts it whether it names the Pod or the process. */
+function commandsWith(faults: readonly FaultRecord[], text = ''): string[] {
+  const spellingsOf = ({ command, fault, scope, targets }: FaultRecord): string[] =>
+    scope === undefined ? [command] : [command, ...targets.map((process) => `${fault} ${process}`)];
+  return faults
+    .filter((record) => spellingsOf(record).some((spelling) => spelling.includes(text)))
+    .map(({ command }) => command);
+}
+
+/** The Pods that an active fault is aimed at, whether it names them, their workload, their Service or an arrow to them. */
+function faultedPods(facts: Facts, start: string | undefined, name: string | undefined): string[] {
+  const targets = [...facts.faults.values()].flatMap(({ fault, scope }) => {
+    if (scope === undefined || fault !== (name ?? fault)) return [];
+    return scope.bothWays && scope.caller ? [scope.target, scope.caller] : [scope.target];
+  });
+  const pods = targets.flatMap((target) => podsOf(directoryOf(facts.store), target));
+  return sortedSet(pods.filter((pod) => isPod(`${pod.namespace}/${pod.name}`, start)).map((pod) => pod.name));
+}
+
 export const MACHINE_QUERIES: readonly NamedQuery[] = [
   { usage: 'address MACHINE', ask: ({ addresses }, [host = '']) => addresses.get(host) ?? '' },
   { usage: 'api-servers', ask: apiServers },
@@ -66,17 +88,14 @@ export const MACHINE_QUERIES: readonly NamedQuery[] = [
   { usage: 'etcd-role MACHINE', ask: (facts, [host]) => memberOf(facts, host)?.role ?? 'down' },
   { usage: 'etcd-term [MACHINE]', ask: (facts, [host]) => memberOf(facts, host)?.term ?? 0 },
   {
-    usage: 'faults [TEXT]',
-    ask: ({ faults }, [text = '']) =>
-      [...faults.values()].map(({ command }) => command).filter((command) => command.includes(text)),
+    usage: 'faulted POD [FAULT]',
+    ask: (facts, [pod, fault]) => faultedPods(facts, pod, fault),
   },
+  { usage: 'faults [TEXT]', ask: ({ faults }, [text]) => commandsWith([...faults.values()], text) },
   { usage: 'holder LEASE', ask: (facts, [lease = '']) => holderOf(facts, lease) },
   {
     usage: 'injected [TEXT]',
-    ask: ({ injections }, [text = ''], since) =>
-      from(injections, since)
-        .map(({ command }) => command)
-        .filter((command) => command.includes(text)),
+    ask: ({ injections }, [text], since) => commandsWith(from(injections, since), text),
   },
   {
     usage: 'machines-off',

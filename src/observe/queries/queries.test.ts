@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '../../sim/env.ts';
+import type { Scope } from '../../sim/fault-scope.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { parseClaim, parseQuery, QUERY_NAMES } from './expression.ts';
 import { Facts } from './facts.ts';
@@ -142,6 +143,42 @@ describe('queries', () => {
     const once = [write(9, 'pods/default/lost', {}), restored(10, 'cp-1'), write(1, 'pods/default/new', {})];
     expect(parseQuery('pods')(factsOf(...once, restored(12, 'cp-2')), 0)).toEqual(['new', 'old']);
     expect(parseQuery('pods')(factsOf(...once, restored(12, 'cp-1')), 0)).toEqual(['old']);
+  });
+
+  it('recognise a fault on Pods, however its target is written', () => {
+    const labels = (app: string) => ({ app });
+    const named = (kind: 'Pod' | 'Service', name: string) => ({ kind, namespace: 'default', name });
+    const podOf = (name: string, app: string) =>
+      write(app.length, `pods/default/${name}`, { metadata: { namespace: 'default', name, labels: labels(app) } });
+    const inject = (fault: string, scope: Scope, targets: string[] = []) =>
+      record(9, {
+        kind: 'fault',
+        id: fault,
+        command: fault,
+        state: 'injected',
+        text: '',
+        lasts: true,
+        fault,
+        scope,
+        targets,
+      });
+    const [web, service] = [named('Pod', 'web-a'), named('Service', 'backend')];
+    const faulty = factsOf(
+      ...[podOf('db-a', 'db'), podOf('web-a', 'web')],
+      write(4, 'services/specs/default/backend', { metadata: service, spec: { selector: labels('db') } }),
+      inject('latency', { caller: web, target: service }),
+      inject('partition', { caller: web, target: service, bothWays: true }),
+      inject('pause', { target: web }, ['worker-1/abc']),
+    );
+    const ask = (query: string) => textOf(parseQuery(query)(faulty, 0));
+    expect(
+      ['db latency', 'web latency', 'web partition', 'db pause', 'db'].map((words) => ask(`faulted ${words}`)),
+    ).toEqual(['db-a', 'none', 'web-a', 'none', 'db-a']);
+    expect(['faults "pause worker-1/"', 'injected "pause worker-1/"', 'faults "pause worker-2/"'].map(ask)).toEqual([
+      'pause',
+      'pause',
+      'none',
+    ]);
   });
 
   it('are all in the manual, and hide no kind', () => {
