@@ -3,12 +3,19 @@ import { sceneOf } from '../explain/faults/aim.ts';
 import { podSpec, Watched, workload } from '../explain/headline/watched.testing.ts';
 import { SECOND } from '../sim/env.ts';
 import { describeFault } from '../sim/faults/index.ts';
+import { checkFault } from '../sim/kernel/inputs.ts';
+import { Cluster } from './cluster.ts';
+
+const TOPOLOGY = { controlPlanes: 1, workers: 2 } as const;
 
 let run: Watched;
 const type = (line: string) => run.cluster.type(line);
 const wait = (seconds: number) => run.cluster.runFor(seconds * SECOND);
 
+const check = (command: string) => checkFault(run.cluster.kernel.world, run.cluster.kernel.faults, command);
+
 async function fault(command: string) {
+  check(command);
   run.cluster.fault(command);
   await wait(0.01);
 }
@@ -28,7 +35,7 @@ const FAST = '200 in 0s';
 const TIMEOUT = '000 in 5s';
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 2 });
+  run = await Watched.boot(TOPOLOGY);
   const probe = { httpGet: { port: 80 }, periodSeconds: 1 };
   const api = podSpec({ readinessProbe: probe, resources: { limits: { memory: '64Mi' } } });
   await run.apply(
@@ -173,6 +180,22 @@ test('a fault heals itself after its duration, which a resize keeps', async () =
   expect(active()).toEqual([]);
 });
 
+test('a leak without a limit grows until the kubelet evicts the Pod', async () => {
+  await fault('memory-leak 980Mi/s deploy/redis');
+  await wait(7.5);
+  // The kubelet only looks every ten seconds, so the OOM killer would beat it to a fast leak.
+  await fault('resize memory-leak 5Mi/s');
+  await wait(75);
+  expect(await type('kubectl get events --field-selector reason=Evicted')).toContain('low on resource: memory');
+});
+
+test('a replay in one stretch has the same hash', async () => {
+  const { kernel, now } = run.cluster;
+  const replay = new Cluster({ topology: TOPOLOGY, inputs: kernel.inputs });
+  await replay.runUntilTime(now);
+  expect(replay.hash()).toBe(run.cluster.hash());
+});
+
 test.each([
   [
     'latency 1s deploy/apj',
@@ -195,6 +218,6 @@ test.each([
   ['pause deploy/web for ever', /^the time after "for" must be a duration/],
   ['dns-error deploy/web -> deploy/api', /^only Services have DNS names/],
 ])('the kernel and the page both reject %s', (command, message) => {
-  expect(() => run.cluster.fault(command)).toThrow(message);
+  expect(() => check(command)).toThrow(message);
   expect(() => describeFault(command, sceneOf(run.model.world))).toThrow(message);
 });

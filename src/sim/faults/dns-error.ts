@@ -24,7 +24,7 @@ export const dnsErrorFault: Fault<DnsError> = {
     on: ['pods', 'service', 'call'],
     command: (where) => `dns-error servfail ${where}`,
   },
-  sizes: { pattern: /^(servfail|timeout)$/, choices: MODES },
+  sizes: { pattern: /^(servfail|timeout)$/, choices: MODES, implied: { word: 'servfail', at: 1 } },
   parse(words, scene) {
     const [mode = ''] = words;
     const rest = words.slice(MODES.includes(mode) ? 1 : 0);

@@ -50,6 +50,8 @@ export interface Scoped {
 export interface Sizes {
   readonly pattern: RegExp;
   readonly choices: readonly string[];
+  /** The size of a command that names none, and the index at which its word would stand. */
+  readonly implied?: { readonly word: string; readonly at: number };
 }
 
 export const DURATION_WORD = /^[\d.]+(us|ms|s|m|h|d)(\+-.+)?$/;

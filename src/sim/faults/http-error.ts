@@ -29,7 +29,7 @@ export const httpErrorFault: Fault<HttpError> = {
     on: ['pods', 'service', 'call'],
     command: (where) => `http-error 503 30% ${where}`,
   },
-  sizes: SHARE,
+  sizes: { ...SHARE, implied: { word: '100%', at: 2 } },
   parse([code, ...words], scene) {
     const [percent = ''] = words;
     const hasShare = /^[\d.-]+%?$/.test(percent);

@@ -87,7 +87,7 @@ export function parseFault(command: string, scene: Scene): ParsedFault {
   const fault = namesPods(words, scene) ? onPods(named) : named;
   try {
     const args: Partial<Scoped> = fault.parse(words, scene);
-    const size = words.find((word) => fault.sizes?.pattern.test(word));
+    const size = words.find((word) => fault.sizes?.pattern.test(word)) ?? fault.sizes?.implied?.word;
     return { fault, args, scope: args.scope, size, duration };
   } catch (error) {
     if (error instanceof UsageError && isMisordered(fault, words, scene)) throw usage(fault);
@@ -188,8 +188,10 @@ export function resizeTarget(
     throw new UsageError(`several faults are called ${what}; use a number`);
   const words = splitWords(fault.command);
   const sizes = faultNamed(fault.name)?.sizes;
-  const at = words.findIndex((word) => sizes?.pattern.test(word));
-  if (sizes === undefined || at < 0) throw new UsageError(`fault ${fault.id} (${fault.command}) has no size`);
+  if (sizes === undefined) throw new UsageError(`fault ${fault.id} (${fault.command}) has no size`);
+  if (sizes.implied && !words.some((word) => sizes.pattern.test(word)))
+    words.splice(sizes.implied.at, 0, sizes.implied.word);
+  const at = words.findIndex((word) => sizes.pattern.test(word));
   if (!sizes.pattern.test(size)) throw new UsageError(`expected a size such as ${words[at]}, not "${size}"`);
   return { fault, command: words.with(at, size).join(' ') };
 }
