@@ -121,4 +121,25 @@ describe('the actions of a user', () => {
       'heal all',
     ]);
   });
+
+  it('gives a fault its resizes, and needs no heal for one that has expired', () => {
+    const inputs = timed(
+      fault('loss 5% svc/api for 2s'),
+      fault('latency 1s svc/api'),
+      fault('resize 2 3s'),
+      fault('heal all'),
+      fault('monkey'),
+      fault('heal 3.1'),
+      fault('heal 3'),
+    );
+    expect(actionsOf(inputs).map(({ inputs: own, healedAt = 0 }) => [own, healedAt / 1_000_000])).toEqual([
+      [[0], 0],
+      [[1, 2, 3], 3],
+      [[4, 5, 6], 6],
+    ]);
+    const without = (...left: number[]) =>
+      inputsWithout(inputs, left).map((input) => 'command' in input && input.command);
+    expect(without(0)).toEqual(['latency 1s svc/api', 'resize 1 3s', 'heal all', 'monkey', 'heal 2.1', 'heal 2']);
+    expect(without(1, 4)).toEqual(['loss 5% svc/api for 2s', 'heal all']);
+  });
 });

@@ -3,6 +3,8 @@ import { Dashboard, GatewayHost, parseGatewayInput, type GatewayInput } from '..
 import { parseInput, type TerminalInput } from '../cli/terminal/messages.ts';
 import { sentenceOf } from '../sim/action.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
+import { parseMicros } from '../sim/faults/fault.ts';
+import { monkeyOf } from '../sim/faults/monkey-id.ts';
 import type { Input } from '../sim/session.ts';
 import { isReadOnly } from './command-line.ts';
 import { visitLine } from './visit-line.ts';
@@ -45,7 +47,7 @@ const FAULT = /^\s*fault\s+/;
 /**
  * Groups inputs into actions, in the order of their time.
  * - A typed line has its keys, its answers and the fault that it injects. With `started`, it also has the lines that its program reads.
- * - A fault has its heal. A heal of several faults belongs to no action.
+ * - A fault has its resizes and its heal. A heal of several faults belongs to no action.
  * - Saved files and the reads of the dashboard and the browser belong to no action, because they change nothing in the cluster.
  */
 export function actionsOf(inputs: readonly Input[], started?: readonly Started[]): UserAction[] {
@@ -54,20 +56,22 @@ export function actionsOf(inputs: readonly Input[], started?: readonly Started[]
   return withHeals(inputs, grouping.actions);
 }
 
-/** The inputs without those at these positions. Faults are numbered, so `heal 3` gets the new number of its fault, or goes with it. */
+/** The inputs without those at these positions. Faults are numbered, so `heal 3` and `resize 3` get the new number of their fault, or go with it. */
 export function inputsWithout(inputs: readonly Input[], positions: readonly number[]): Input[] {
   const left = new Set(positions);
   const numbers: (number | undefined)[] = [];
   let kept = 0;
   return inputs.flatMap((input, index): Input[] => {
     if (input.kind !== 'fault') return left.has(index) ? [] : [input];
-    const [verb, word = ''] = wordsOf(input.command);
-    if (verb !== 'heal') numbers.push(left.has(index) ? undefined : ++kept);
+    const [verb = '', word = '', ...rest] = wordsOf(input.command);
+    if (!changesFault(verb)) numbers.push(left.has(index) ? undefined : ++kept);
     if (left.has(index)) return [];
-    if (verb !== 'heal' || !/^\d+$/.test(word) || Number(word) > numbers.length) return [input];
-    const number = numbers[Number(word) - 1];
+    // The chaos monkey's faults have IDs such as `3.1`.
+    const [, old, suffix = ''] = /^(\d+)(\.\d+)?$/.exec(word) ?? [];
+    if (!changesFault(verb) || old === undefined || Number(old) > numbers.length) return [input];
+    const number = numbers[Number(old) - 1];
     if (number === undefined) return [];
-    return [number === Number(word) ? input : { ...input, command: `heal ${number}` }];
+    return [number === Number(old) ? input : { ...input, command: [verb, `${number}${suffix}`, ...rest].join(' ') }];
   });
 }
 
@@ -78,6 +82,9 @@ export function positionOf({ at, command }: Named, actions: readonly UserAction[
   const position = named >= 0 ? named : actions.findLastIndex((action) => action.at <= at);
   return position < 0 ? undefined : position;
 }
+
+/** These commands refer to an active fault, so they get no number of their own. */
+const changesFault = (verb: string): boolean => verb === 'heal' || verb === 'resize';
 
 function wordsOf(text: string): string[] {
   return text.trim().split(/\s+/);
@@ -233,26 +240,39 @@ function startsOf(inputs: readonly Input[], started: readonly Started[]): Set<nu
   return starts;
 }
 
-/** Moves each heal into the action of its fault. Without its heal, a harmless fault could cause the same effect. */
+/** Moves each heal and resize into the action of its fault. Without its heal, a harmless fault could cause the same effect. */
 function withHeals(inputs: readonly Input[], actions: readonly Draft[]): UserAction[] {
-  const heals = new Set<Draft>();
-  const active = new Set<{ readonly names: readonly string[]; readonly action: Draft }>();
+  const moved = new Set<Draft>();
+  const active = new Set<{ readonly names: readonly string[]; readonly action: Draft; readonly until: Micros }>();
   const owners = new Map(actions.flatMap((action) => action.inputs.map((index) => [index, action] as const)));
   let count = 0;
   for (const [index, input] of inputs.entries()) {
     const action = owners.get(index);
     if (input.kind !== 'fault' || action === undefined) continue;
-    const [verb = '', word = ''] = wordsOf(input.command);
-    const name = verb === 'heal' ? word : verb === 'power-on' ? `power-off ${word}` : '';
-    const ended = [...active].filter(({ names }) => names.includes(name));
+    const words = wordsOf(input.command);
+    const [verb = '', word = ''] = words;
+    const monkey = changesFault(verb) ? monkeyOf(word) : undefined;
+    const poweredOn = verb === 'power-on' ? `power-off ${word}` : '';
+    const name = changesFault(verb) ? (monkey ?? word) : poweredOn;
+    const named = [...active].filter(({ names, until }) => names.includes(name) && until > input.at);
+    const ended = verb === 'resize' || monkey !== undefined ? [] : named;
     for (const fault of ended) active.delete(fault);
-    if (verb !== 'heal') count++;
-    if (verb !== 'heal' && verb !== 'power-on' && verb !== 'kill')
-      active.add({ names: ['all', String(count), verb, `${verb} ${word}`], action });
-    if (!FAULT.test(action.text) || (verb !== 'heal' && ended.length === 0)) continue;
-    heals.add(action);
+    if (!changesFault(verb)) count++;
+    if (!changesFault(verb) && verb !== 'power-on' && verb !== 'kill')
+      active.add({ names: ['all', String(count), verb, `${verb} ${word}`], action, until: input.at + lifeOf(words) });
+    if (!FAULT.test(action.text) || (!changesFault(verb) && named.length === 0)) continue;
+    moved.add(action);
     for (const fault of ended) fault.action.healedAt = input.at;
-    if (ended.length === 1) ended[0]?.action.inputs.push(...action.inputs);
+    if (named.length === 1) named[0]?.action.inputs.push(...action.inputs);
   }
-  return actions.filter((action) => !heals.has(action));
+  return actions.filter((action) => !moved.has(action));
+}
+
+/** A fault that ends with `for 30s` heals by itself. */
+function lifeOf(words: readonly string[]): Micros {
+  try {
+    return words.at(-2) === 'for' ? parseMicros(words.at(-1) ?? '', 'the duration') : Infinity;
+  } catch {
+    return 0;
+  }
 }
