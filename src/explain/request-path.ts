@@ -45,7 +45,7 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   const steps: PathStep[] = [];
   addDnsQueries(world, history, steps, visit?.cause ?? first?.cause, sender, first?.at ?? Infinity);
   steps.push(...hops.flatMap((hop) => stepsOfHop(world, hop, routing)));
-  if (diagnosis.reason.kind === 'slow' || diagnosis.reason.kind === 'too-slow')
+  if (diagnosis.impact || diagnosis.reason.kind === 'slow' || diagnosis.reason.kind === 'too-slow')
     steps.push({ at: diagnosis.at, who: '', does: reasonTexts(world, diagnosis)[0] ?? '', bad: true });
   if (visit !== undefined) steps.push(resultOf(visit));
   const [says = '', ...details] = requestTexts(world, diagnosis);

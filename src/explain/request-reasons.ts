@@ -15,6 +15,7 @@ import { counted, listed } from '../observe/selectors/words.ts';
 import { allowedBy } from './answers/policy.ts';
 import { lackOf, selectorText } from './answers/service.ts';
 import { browserTexts } from './browser-reasons.ts';
+import { impactTexts } from './impact-texts.ts';
 import { machineKillTexts, overloadTexts, queuedProbeTexts } from './load-texts.ts';
 import { choiceText, whyGatewayAnswered } from './request-routing.ts';
 import type { RuleHit } from '../sim/trace.ts';
@@ -27,7 +28,7 @@ export const serverName = (world: World, process: string): string =>
 export function requestTexts(world: World, diagnosis: RequestDiagnosis): readonly string[] {
   const { reason, status, routing, server = '' } = diagnosis;
   const texts = reasonTexts(world, diagnosis);
-  if (status === undefined) return texts;
+  if (status === undefined || diagnosis.impact) return texts;
   const own = routing && whyGatewayAnswered(routing);
   if (reason.kind === 'connection' && own === undefined)
     return [`${nameOfProcess(world, server)} returned ${status} because its upstream call failed.`, ...texts];
@@ -38,8 +39,9 @@ export function requestTexts(world: World, diagnosis: RequestDiagnosis): readonl
 /** Only the place where the request ended. */
 export function reasonTexts(
   world: World,
-  { reason, status = 0, server: id, visit }: RequestDiagnosis,
+  { reason, status = 0, server: id, visit, impact }: RequestDiagnosis,
 ): readonly string[] {
+  if (impact !== undefined) return impactTexts(impact);
   const server = id === undefined ? 'The server' : serverName(world, id);
   switch (reason.kind) {
     case 'answered':
@@ -102,6 +104,7 @@ function delayTexts(world: World, delay: Delay): readonly string[] {
     case 'no-name':
       return lookupTexts(world, delay);
     case 'network':
+      if (delay.loss?.fault) return [lossText(delay.loss)];
       return delay.loss === undefined
         ? [`Network latency is high on the path ${delay.split.path.join(' → ')}.`]
         : [
@@ -242,7 +245,8 @@ function whyDropped({ policies, direction, pod }: Extract<ConnectionReason, { ki
 
 const deadText = (host: string): string => `Timed out: ${host} is down.`;
 
-export function lossText({ where: [from, to], why, table }: Pick<Loss, 'where' | 'why' | 'table'>): string {
+export function lossText({ where: [from, to], why, table, fault }: Omit<Loss, 'at' | 'connection'>): string {
+  if (fault !== undefined) return `A fault dropped its packets: ${fault.text}.`;
   switch (why) {
     case 'conntrack':
       return `The conntrack table on ${to} is full${table ? ` (nf_conntrack_max is ${table.max})` : ''}, so the kernel drops new connections.`;

@@ -8,6 +8,7 @@ import { duration, instant } from '../../observe/selectors/time-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { Answer } from './answer.ts';
 import { missingWork } from './duties.ts';
+import { faultBehindScaleUp } from './pod-faults.ts';
 
 type Range = Pick<HorizontalPodAutoscalerSpec, 'minReplicas' | 'maxReplicas'>;
 
@@ -36,10 +37,13 @@ export function answerOfAutoscaler(world: World, history: History, stored: Store
     change === undefined || change === last
       ? []
       : [`It last scaled at ${instant(change.at)}. ${calculationOf(change, spec).join(' ')}`];
+  const behind = faultBehindScaleUp({ world, history }, stored);
+  const cause = history.causes.get(behind?.fault.cause ?? '');
   return {
     bad: late.length > 0,
     says,
-    details: [...details, `Last calculated at ${instant(last.at)}.`, ...earlier],
+    details: [...details, `Last calculated at ${instant(last.at)}.`, ...earlier, ...(behind ? [behind.says] : [])],
+    ...(cause && late.length === 0 && { causes: [cause] }),
     missing: late,
   };
 }

@@ -21,6 +21,7 @@ import { answerOfCronJob, answerOfJob } from './job.ts';
 import { answerOfMissingPart, forLackOf } from './missing-part.ts';
 import { answerOfAbandonedNode, answerOfMachine } from './node.ts';
 import { answerOfPod } from './pod.ts';
+import { withHarm } from './pod-faults.ts';
 import { answerOfPolicy } from './policy.ts';
 import { withConcern } from './reported.ts';
 import { answerOfService } from './service.ts';
@@ -33,7 +34,8 @@ export function answerOf(world: World, history: History, subject: Subject, epoch
   const missingPart = answerOfMissingPart({ world, history }, subject);
   if (missingPart !== undefined) return missingPart;
   const answer = answerByRule(world, history, subject, epoch);
-  return stored === undefined || target.kind === 'component' ? answer : withConcern(world, stored, epoch, answer);
+  if (stored === undefined || target.kind === 'component') return answer;
+  return withHarm({ world, history }, stored, withConcern(world, stored, epoch, answer));
 }
 
 function answerByRule(world: World, history: History, subject: Subject, epoch: Micros): Answer | undefined {

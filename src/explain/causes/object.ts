@@ -7,6 +7,7 @@ import { containerProblemOf } from '../../observe/diagnosis/pod-report.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
 import { newestEvent } from '../../observe/selectors/warnings.ts';
 import { refusalOf } from '../../observe/diagnosis/connection.ts';
+import { impactOnProbes } from '../../observe/diagnosis/fault-impact.ts';
 import { firstOverload } from '../../observe/diagnosis/overload.ts';
 import { diagnosePod } from '../../observe/diagnosis/pod.ts';
 import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
@@ -19,6 +20,7 @@ import { backendsOf } from '../answers/ingress.ts';
 import { isHeldUp } from '../answers/pod.ts';
 import { lastDecision, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
+import { stepsToFault } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
 import { lastChange, versionsUnder, workloadNameOf } from './changes.ts';
 import { causesOfOverload } from './overload.ts';
@@ -36,7 +38,10 @@ export function causesOfObject(facts: Facts, stored: StoredObject): Step[] | und
   const { resource, namespace = '', name } = partsOfKey(stored.key);
   if (resource === 'pods') {
     const causes = causesOfPod(facts, readAs('pods', stored), world.now);
-    return causes.length > 0 ? causes : (causesOfQueue(facts, [stored]) ?? []);
+    if (causes.length > 0) return causes;
+    // A Pod's warnings about its probes outlast their failure.
+    const probes = impactOnProbes(facts, readAs('pods', stored), world.now);
+    return causesOfQueue(facts, [stored]) ?? stepsToFault(facts.history, probes?.fault);
   }
   if (resource === 'services') {
     const reason = diagnoseService(facts, { namespace, name });

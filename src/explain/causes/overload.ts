@@ -1,4 +1,5 @@
 import type { Pod } from '../../api/types.gen.ts';
+import { faultOnProcess } from '../../observe/diagnosis/fault-victims.ts';
 import type { MachineKill } from '../../observe/diagnosis/machine-memory.ts';
 import type { Overload, QueuedProbe } from '../../observe/diagnosis/overload.ts';
 import { WRITE_BUCKET } from '../../observe/model/history.ts';
@@ -13,7 +14,7 @@ import { PREFIX } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { stepsToCause, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
-import { makeStep } from '../questions/steps.ts';
+import { makeStep, stepsToFault } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
 import { creationOf, sourceOf } from './changes.ts';
 import { ofContainers } from './inputs.ts';
@@ -24,6 +25,7 @@ export function causesOfOverload(facts: Facts, overload: Overload): Step[] {
   const onset = onsetOf(facts, at);
   const limit = ofContainers(undefined, ({ resources }) => resources?.limits?.['cpu']);
   const chains = [
+    stepsToFault(facts.history, faultOnProcess(facts, 'slow', overload.server, at)),
     shortage.kind === 'cpu-limit' ? stepsToWrite(facts, sourceOf(facts, pod, at, limit)) : [],
     shortage.kind === 'neighbour' ? stepsToWrite(facts, creationOf(facts, shortage.pod)) : [],
     waiting > 1 && client ? stepsToWrite(facts, creationOf(facts, client)) : [],

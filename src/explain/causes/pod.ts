@@ -10,11 +10,12 @@ import { parseTime } from '../../lib/time.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { blamed, enderOf } from '../../observe/diagnosis/blame.ts';
 import { isHeldUp } from '../answers/pod.ts';
+import { faultBehindPod } from '../answers/pod-faults.ts';
 import { answerOfSandboxLoss } from '../answers/sandbox.ts';
 import { stepsToCause, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import { heartbeatGapAt } from '../questions/heartbeat-gap.ts';
-import { stepsFor } from '../questions/steps.ts';
+import { stepsFor, stepsToFault } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
 import { creationOf, keyOfPod, lastChange, lastBreakingWrite, newest, sourceOf, type PodField } from './changes.ts';
 import {
@@ -35,6 +36,8 @@ export function causesOfPod(facts: Facts, pod: Partial<Pod>, at: Micros): Step[]
   const gap = heartbeatGapAt(facts, node, at);
   if (gap !== undefined) return stepsFor(facts.history, gap.cause);
   const reason = diagnosePod(facts.world, pod, facts.epoch + at);
+  const behind = faultBehindPod(facts, pod, reason, at);
+  if (behind !== undefined) return stepsToFault(facts.history, behind.fault);
   switch (reason.kind) {
     case 'ready':
       return isHeldUp(facts, pod, reason) ? causesOfFailure(facts, pod, reason, at) : stoppedBy(facts, pod, at);

@@ -22,7 +22,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { blamed, blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { isBy, lastDecision, podIn, stepsToCause, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
-import { causesOf, originOf, stepsFor } from '../questions/steps.ts';
+import { causesOf, originOf, stepsFor, stepsToFault } from '../questions/steps.ts';
 import type { Step } from '../why.ts';
 import { lastChange, lastBreakingWrite, newest, sourceOf, versionsUnder, type PodField } from './changes.ts';
 import { changedInputs, changedWord, podHistoriesUpTo, ofContainers, STABLE_AFTER } from './inputs.ts';
@@ -33,7 +33,8 @@ import { causesOfService, targetsOf, versionsOfService } from './service.ts';
 import { missingPart } from '../../observe/diagnosis/missing-part.ts';
 
 export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step[] {
-  const { reason, server = '', at, visit } = diagnosis;
+  const { reason, server = '', at, visit, impact } = diagnosis;
+  if (impact !== undefined) return stepsToFault(facts.history, impact.fault);
   const pod = podAt(facts, podOfProcess(facts.world, server), at);
   switch (reason.kind) {
     case 'connection':
@@ -269,7 +270,8 @@ function removalOf(facts: Facts, { namespace, name, at }: ServiceReason, ip: str
   );
 }
 
-function causesOfLoss(facts: Facts, { why, where, at, table }: Loss): Step[] {
+function causesOfLoss(facts: Facts, { why, where, at, table, fault }: Loss): Step[] {
+  if (fault !== undefined) return stepsToFault(facts.history, fault);
   const [from, to] = where;
   if (table !== undefined) return stepsFor(facts.history, facts.history.causes.get(table.cause ?? ''));
   if (why === 'down') return faultOn(facts, to, at, at);

@@ -21,13 +21,14 @@ import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { nameIn, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { type Micros, type ProcessId } from '../../sim/env.ts';
 import { answerOfPod, containerText, endText } from '../answers/pod.ts';
+import { faultBehindPod } from '../answers/pod-faults.ts';
 import type { Missing } from '../answers/duties.ts';
 import { keyOfPod } from '../causes/changes.ts';
 import { failingPodOf, rejectionOf } from '../causes/object.ts';
 import { causesOfPod, onsetOfPod } from '../causes/pod.ts';
 import { causesOfConnection, causesOfRequest } from '../causes/request.ts';
 import type { Facts } from '../questions/question.ts';
-import { originOf } from '../questions/steps.ts';
+import { originOf, stepsToFault } from '../questions/steps.ts';
 import { connectionTexts } from '../request-reasons.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
@@ -123,7 +124,11 @@ function podClues(facts: Facts, pod: Partial<Pod>, callers: readonly Partial<Pod
   ];
   // An action from before the last working Pod started didn't break that Pod, so it isn't enough to explain this one.
   const isStale = ({ causes = [] }: Clue): boolean => (originOf(facts.history, causes)?.at ?? 0) < (healthySince ?? 0);
-  return clues.map((clue) => (isStale(clue) ? { says: clue.says } : clue));
+  const behind = faultBehindPod(facts, pod, reason, facts.world.now);
+  return [
+    ...clues.map((clue) => (isStale(clue) ? { says: clue.says } : clue)),
+    ...(behind ? [{ says: behind.says, causes: stepsToFault(facts.history, behind.fault) }] : []),
+  ];
 }
 
 /** A Pod that can't get its network or its volumes depends on an agent on its node. */
@@ -229,7 +234,8 @@ export function evidenceOfRequest(
   return { clues, causes: causesWith(facts, clues) ?? causesOfRequest(facts, diagnosis) };
 }
 
-function requestClues(facts: Facts, { reason, server = '', at, visit }: RequestDiagnosis): Clue[] {
+function requestClues(facts: Facts, { reason, server = '', at, visit, impact }: RequestDiagnosis): Clue[] {
+  if (impact !== undefined) return [];
   const { world, history } = facts;
   if (reason.kind === 'gateway' || reason.kind === 'ingress-backend') return backendClues(facts, reason.service, []);
   if (reason.kind === 'connection') return cluesBehind(facts, reason.failure);

@@ -6,9 +6,12 @@ import { outageOf } from '../../observe/diagnosis/name-servers.ts';
 import { reportOf } from '../../observe/diagnosis/pod-report.ts';
 import { diagnoseService, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import type { Lookup } from '../../observe/model/history.ts';
+import { between } from '../../observe/model/ring.ts';
+import { faultAt } from '../../observe/model/spans.ts';
 import { objectsAt } from '../../observe/model/writes.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import { nameIn, PREFIX } from '../../observe/store/stored.ts';
+import { SECOND } from '../../sim/env.ts';
 import { forLackOf } from '../answers/missing-part.ts';
 import { allowedBy } from '../answers/policy.ts';
 import { keyOfPod, sourceOf } from '../causes/changes.ts';
@@ -17,6 +20,7 @@ import { causesOfDnsOutage, causesOfPolicy } from '../causes/request.ts';
 import { causesOfService } from '../causes/service.ts';
 import { stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
+import { stepsToFault } from '../questions/steps.ts';
 import { dnsOutageTexts, whyNoEndpoint } from '../request-reasons.ts';
 import type { Clue } from './clue.ts';
 
@@ -31,6 +35,8 @@ const NODE_LOCAL_DNS = '169.254.20.10';
 /** Undefined: nothing in the cluster explains it. */
 export function whyLookupFailed(facts: Facts, pod: Partial<Pod>, lookup: Lookup): Clue | undefined {
   const { at, server, result } = lookup;
+  const injected = result === 'unknown' ? undefined : injectedFailure(facts, pod, lookup);
+  if (injected !== undefined) return injected;
   const symptom = 'The query reached no DNS server';
   const missing =
     result === 'silent' &&
@@ -49,6 +55,20 @@ export function whyLookupFailed(facts: Facts, pod: Partial<Pod>, lookup: Lookup)
   const outage = outageOf(facts, { to: `${server}:53`, at });
   if (outage) return { says: dnsOutageTexts(outage).join(' '), causes: causesOfDnsOutage(facts, outage, at) };
   return result === 'silent' ? blockedQuery(facts, pod, lookup) : undefined;
+}
+
+/** The resolver's attempts and search domains take at most this long. */
+const MAX_LOOKUP = 30 * SECOND;
+
+function injectedFailure({ history }: Facts, pod: Partial<Pod>, { at, cause }: Lookup): Clue | undefined {
+  const hit = between(history.faultHits, at - MAX_LOOKUP, at).findLast(
+    ({ client, effect, connection, cause: own }) =>
+      client === pod.metadata?.uid &&
+      own === cause &&
+      (effect === 'dns-error' || (effect === 'drop' && connection.startsWith('udp '))),
+  );
+  const fault = hit && faultAt(history, hit.fault, hit.at);
+  return fault && { says: `A fault hit the query: ${fault.text}.`, causes: stepsToFault(history, fault) };
 }
 
 /** DNS works, and the run has never had a Service of that name in any namespace. */

@@ -23,6 +23,7 @@ import { withKubeadmWait } from './kubeadm.ts';
 import { news } from './news.ts';
 import { nodes } from './nodes.ts';
 import { calm, lastFault, secondCluster } from './overview.ts';
+import { ofOngoingHarm } from './pod-faults.ts';
 import { pods } from './pods.ts';
 import { preemptions } from './preemptions.ts';
 import { killedProcesses } from './processes.ts';
@@ -92,6 +93,11 @@ function ofWholeCluster(moment: Moment): Headline {
  * problem is more severe.
  */
 function mostImportant(moment: Moment): Headline {
+  const harm = ofOngoingHarm(moment);
+  if (harm !== undefined) {
+    const [other] = ranked({ ...moment, omitsVisits: true });
+    return other !== undefined && other.rank > Rank.news ? withOrigin(moment, other) : harm;
+  }
   const failures = incidentOf(moment);
   if (failures === undefined) return withOrigin(moment, ranked(moment)[0] ?? calm(moment));
   const related = relatedTo(moment, failures.origins);

@@ -7,6 +7,8 @@ import { podsOf } from '../../observe/model/pods.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
 import { counted } from '../../observe/selectors/words.ts';
+import { faultBehindScaleUp } from '../answers/pod-faults.ts';
+import { originOf, stepsToFault } from '../questions/steps.ts';
 import { usageText } from './autoscalers.ts';
 import { nextRunAfter } from './jobs.ts';
 import { headlineOfPod } from './pods.ts';
@@ -55,12 +57,14 @@ const unchanged: Enricher = () => ({});
 const ENRICHERS: Readonly<Record<string, Enricher>> = {
   'address-assigned': (_, __, stored) =>
     stored && { more: 'The cloud load balancer forwards that traffic to its Pods.' },
-  autoscaled: ({ history }, { at }, stored) => {
+  autoscaled: (moment, { at }, stored) => {
+    const { history } = moment;
+    const origin = originOf(history, stepsToFault(history, stored && faultBehindScaleUp(moment, stored)?.fault));
     // The measurement that led to the change.
     const value = history.byKey.get(stored?.key ?? '')?.findLast((revision) => revision.at <= at)?.value;
     return value === undefined
       ? undefined
-      : { more: usageText(readAs('horizontalpodautoscalers', { key: '', value })), waits: true };
+      : { more: usageText(readAs('horizontalpodautoscalers', { key: '', value })), waits: true, origin };
   },
   'disk-moved': ({ world }, { subject }) => {
     const pod = podsOf(world).findLast(({ node, key }) => {

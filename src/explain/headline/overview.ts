@@ -1,4 +1,4 @@
-import { hostOf } from '../../observe/model/world.ts';
+import { hostOf, type FaultState } from '../../observe/model/world.ts';
 import { isInOtherCluster } from '../../observe/store/store.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
@@ -9,10 +9,19 @@ import { counted, listed } from '../../observe/selectors/words.ts';
 import { capital, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { visitsText } from './visits.ts';
 
+const isOnPods = ({ scope, fault }: FaultState): boolean => scope !== undefined || fault === 'monkey';
+
 /** The last fault, if no other headline tells of it. */
 export const lastFault: HeadlineRule = (moment) => {
-  const fault = [...moment.world.faults.values()].at(-1);
+  const faults = [...moment.world.faults.values()];
+  // A fault on Pods that does harm gets a headline from its evidence, so this one is only a reminder.
+  const fault =
+    faults.findLast((candidate) => !isOnPods(candidate)) ?? (moment.hidesDiagnosis ? undefined : faults.at(-1));
   if (fault === undefined) return [];
+  if (isOnPods(fault))
+    return [
+      { topic: 'fault', rank: Rank.routine, bad: false, says: `${capital(fault.text)}.`, more: visitsText(moment) },
+    ];
   const host = hostOf(fault.targets[0] ?? '');
   const subject = moment.world.machines.has(host) ? ({ kind: 'machine', host } as const) : undefined;
   return [

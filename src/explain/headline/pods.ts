@@ -10,6 +10,7 @@ import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
 import { podsOf, type PodView } from '../../observe/model/pods.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import { answerOfPod, unfinishedOf } from '../answers/pod.ts';
+import { faultBehindPod } from '../answers/pod-faults.ts';
 import { readyEndpoints } from '../answers/service.ts';
 import { answerOfWaitingPod, misfitsText } from '../answers/waiting.ts';
 import { otherScheduler } from '../../observe/selectors/other-scheduler.ts';
@@ -67,7 +68,9 @@ export function headlineOfPod(moment: Moment, view: PodView, count: number): Hea
   const since = timeOf(moment, conditionOf(pod.status?.conditions, 'Ready')?.lastTransitionTime) ?? view.createdAt;
   const isOld = moment.now - (view.shape === 'unready' ? since : view.createdAt) > OLD_PROBLEM_AGE;
   if (problem !== undefined) {
-    const more = sentences(problem.more, pressureText(world, view.uid, view.node)) || undefined;
+    const behind = faultBehindPod(moment, pod, diagnosePod(world, pod, moment.epoch + moment.now), moment.now);
+    const isProbe = behind !== undefined && ['probe', 'not-ready'].includes(problem.topic);
+    const more = isProbe ? behind.says : sentences(problem.more, pressureText(world, view.uid, view.node)) || undefined;
     return { rank: isAddOn || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...problem, more };
   }
   if (isAddOn) return undefined;

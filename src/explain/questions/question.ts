@@ -63,4 +63,6 @@ export interface Origin {
   readonly objects?: string;
   /** What the command did, for when it is too long to quote. */
   readonly summary?: string;
+  /** Shown in place of `command`, which only led to this fault: it started the chaos monkey, or had another size. */
+  readonly label?: string;
 }

@@ -1,8 +1,12 @@
 // Steps and origins from recorded causes.
 import { isPerson, sentenceOf, textOf } from '../../sim/action.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { monkeyOf } from '../../sim/faults/monkey-id.ts';
+import { scopeName } from '../../sim/faults/pod-target.ts';
+import { CONTAINER_ID } from '../../observe/model/shown-names.ts';
 import { chainOf, type History } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
+import type { FaultSpan } from '../../observe/model/spans.ts';
 import { countUntil } from '../../observe/model/ring.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
@@ -55,6 +59,9 @@ export function stepsFor(history: History, cause: Cause | undefined): Step[] {
   return cause === undefined ? [] : [stepOfCause(history, cause)];
 }
 
+export const stepsToFault = (history: History, fault: FaultSpan | undefined): Step[] =>
+  stepsFor(history, history.causes.get(fault?.cause ?? ''));
+
 /** Builds a step from its text. For a recorded cause, use `stepOfCause`. */
 export function makeStep(by: Step['by'], at: Micros, who: string, does: string, more: Partial<Step> = {}): Step {
   return { key: `${by} ${at} ${who} ${does}`, by, at, says: { who, does }, ...more };
@@ -83,20 +90,37 @@ export function originAt(history: History, cause: Cause): Origin {
   const objects = pipedObjectsOf(history, cause);
   const { does, code = does } = sentenceOf(action);
   const fault = history.faults.items.findLast((span) => span.cause === id);
-  const command = action.by === 'fault' ? (fault?.command ?? 'heal') : code;
+  const monkey = fault && monkeyOf(fault.id);
+  const first = fault && history.faults.items.find((span) => span.id === (monkey ?? fault.id));
+  const command = action.by === 'fault' ? ((first ?? fault)?.command ?? 'heal') : code;
   // A fault names a container by its ID, which is too long to show.
-  const summary = action.by === 'fault' && action.fault === 'kill' && `kill ${action.targets.join()}`;
-  return { at, text: textOf(action), command, ...(objects && { objects }), ...(summary && { summary }) };
+  const killed = action.by === 'fault' && action.fault === 'kill' && !fault?.scope && `kill ${action.targets.join()}`;
+  const summary = killed || (fault && faultSummary(fault));
+  const label =
+    fault !== first && `${monkey === undefined ? '' : 'the chaos monkey, with '}${summary ?? fault?.command}`;
+  return {
+    at,
+    text: textOf(action),
+    command,
+    ...(objects && { objects }),
+    ...(summary && { summary }),
+    ...(label && { label }),
+  };
+}
+
+function faultSummary({ fault, size, scope, targets, text }: FaultSpan): string | undefined {
+  if (scope !== undefined) return [fault, size, scopeName(scope)].filter(Boolean).join(' ');
+  return targets.some((target) => CONTAINER_ID.test(target)) ? text : undefined;
 }
 
 const MAX_COMMAND = 44;
 
 /** `kubectl patch service web … (at 0:42)` */
-export function originText({ command, objects, summary, at }: Origin): string {
+export function originText({ command, objects, summary, label, at }: Origin): string {
   const line = command.replaceAll(/\s+/g, ' ');
   const short =
     line.length > MAX_COMMAND ? (summary ?? `${line.slice(0, MAX_COMMAND).replace(/(?: -\S*)* \S*$/, '')} …`) : line;
-  return `${short} (${objects === undefined ? '' : `${objects}, `}at ${duration(at)})`;
+  return `${label ?? short} (${objects === undefined ? '' : `${objects}, `}at ${duration(at)})`;
 }
 
 /** The part of an answer that names the action behind a bad state, or says that the run has no evidence of one. */

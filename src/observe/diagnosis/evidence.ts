@@ -28,6 +28,7 @@ const TURNS = 50;
 /** Whether the work met a fault between two moments, and the fault was strong enough to spoil it. */
 export function hinders(records: Observed, fault: FaultSpan, needs: Needs, from: Micros, to: Micros): boolean {
   const { hosts, programs, peers } = needs;
+  if (fault.scope !== undefined) return false;
   const [name, first = '', second = ''] = wordsOf(fault);
   // An election begins after a second of silence. Other clients wait longer.
   const timeout = programs.includes('etcd') ? SECOND : 5 * SECOND;
@@ -43,7 +44,8 @@ export function hinders(records: Observed, fault: FaultSpan, needs: Needs, from:
       return (
         (from === to || parseFloat(first) >= HEAVY_LOSS) &&
         records.history.losses.items.some(
-          ({ at, why, where: [a, b] }) => why === 'loss' && at >= from && at <= to && (crosses(a, b) || crosses(b, a)),
+          ({ at, why, where: [a, b], fault: onPods }) =>
+            why === 'loss' && !onPods && at >= from && at <= to && (crosses(a, b) || crosses(b, a)),
         )
       );
     case 'slow': {

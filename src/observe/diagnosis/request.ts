@@ -11,6 +11,7 @@ import { findVisit } from '../model/visits.ts';
 import { objectAt, objectsAt, type Observed } from '../model/writes.ts';
 import { diagnoseConnection, lossOf, type ConnectionReason } from './connection.ts';
 import { diagnoseDelay, type Timing } from './delay.ts';
+import { impactOnVisit, type Impact } from './fault-impact.ts';
 import { diagnoseMachineKill, type MachineKill } from './machine-memory.ts';
 import { diagnoseLookup, type FailedLookup } from './name-servers.ts';
 import { diagnoseProbes, type QueuedProbe } from './overload.ts';
@@ -61,6 +62,8 @@ export interface RequestDiagnosis {
   readonly at: Micros;
   readonly bad: boolean;
   readonly reason: RequestReason;
+  /** The fault on Pods that is behind `reason`. */
+  readonly impact?: Impact | undefined;
 }
 
 /** A rush soon displaces the records of a visit, and they are costly to search. */
@@ -101,9 +104,19 @@ export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | u
     reason.kind === 'gateway'
       ? reason.routing.result === 'redirected'
       : ['answered', 'connected'].includes(reason.kind);
-  const diagnosis = { ...found, reason, bad: !isFine || (load?.status ?? 0) >= 400 };
-  if (visit !== undefined && ['slow', 'too-slow', 'queued-probe'].includes(reason.kind)) known.set(visit, diagnosis);
+  const impact = visit && !hasOwnCause(reason) ? impactOnVisit(run, visit) : undefined;
+  const diagnosis = { ...found, reason, impact, bad: !isFine || impact !== undefined || (load?.status ?? 0) >= 400 };
+  if (visit !== undefined && (impact || ['slow', 'too-slow', 'queued-probe'].includes(reason.kind)))
+    known.set(visit, diagnosis);
   return diagnosis;
+}
+
+/** The request would have failed like this without any fault that it met on its way. */
+function hasOwnCause(reason: RequestReason): boolean {
+  if (reason.kind === 'gateway') return reason.routing.result !== 'no-answer';
+  if (reason.kind !== 'connection') return reason.kind === 'ingress-backend' || reason.kind === 'no-ingress-rule';
+  const { failure } = reason;
+  return failure.kind === 'lost' ? !failure.loss.fault : failure.kind !== 'timeout' && failure.kind !== 'reset';
 }
 
 /** The first Gateway of a request answers last. */

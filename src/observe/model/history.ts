@@ -17,13 +17,14 @@ import type {
 import { isCommand, noteWrite, type Command } from './commands.ts';
 import { createChains, foldChains, foldWrite, type CommandChains } from './command-chains.ts';
 import { createFailureHistory, keepFailures, type FailureHistory } from './failure-history.ts';
+import { MAX_FAULT_HITS, type FaultHit } from './fault-hits.ts';
 import { overwriteBy, type Overwrite } from './fold-raft.ts';
 import { keepCause, MAX_VISITS } from './kept-causes.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createLoadHistory, keepLoad, type LoadHistory } from './load-history.ts';
 import { createBrowserHistory, foldBrowser, resetBrowser, type BrowserHistory, type PageLoad } from './page-loads.ts';
 import { createRing, push, type Ring } from './ring.ts';
-import { endElection, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
+import { endElection, faultAt, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
 import { foldTrips, type Trip } from './trips.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
 
@@ -51,6 +52,7 @@ export interface History extends BrowserHistory, FailureHistory, KeptRecords, Lo
   readonly losses: Ring<Loss>;
   readonly lookups: Ring<Lookup>;
   readonly faults: Ring<FaultSpan>;
+  readonly faultHits: Ring<FaultHit>;
   readonly elections: Ring<ElectionSpan>;
   readonly overwrites: Ring<Overwrite>;
   readonly notices: Ring<Notice>;
@@ -82,7 +84,7 @@ export interface OutputLine {
 
 export type Message = TraceHead &
   PacketRecord & {
-    dropped?: { readonly where: readonly [string, string]; readonly why: string };
+    dropped?: Pick<Loss, 'where' | 'why' | 'fault'>;
   };
 
 /** The result of a visit from the internet. */
@@ -110,6 +112,8 @@ export interface Loss {
   readonly where: readonly [string, string];
   readonly why: string;
   readonly table?: TrackingLimit | undefined;
+  /** A fault on Pods dropped it, so the link between the machines isn't to blame. */
+  readonly fault?: FaultSpan | undefined;
 }
 
 export interface VisitCount {
@@ -163,6 +167,7 @@ export function createHistory(): History {
     losses: createRing(6_000),
     lookups: createRing(2_000),
     faults: createRing(500),
+    faultHits: createRing(MAX_FAULT_HITS),
     elections: createRing(500),
     overwrites: createRing(500),
     notices: createRing(1_000),
@@ -195,15 +200,10 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
       keepPacket(history, event);
       return;
     case 'drop':
-      markDropped(history, event.connection, event.packet, event.where, event.why);
-      push(history.losses, {
-        at: event.at,
-        connection: event.connection,
-        where: event.where,
-        why: event.why,
-        table: event.table,
-      });
-      foldTrips(history.trips, event);
+      foldDrop(history, event);
+      return;
+    case 'fault-hit':
+      push(history.faultHits, event);
       return;
     case 'connection':
       foldTrips(history.trips, event);
@@ -368,18 +368,16 @@ function foldOutput(history: History, process: ProcessId, line: OutputLine): voi
   push(ring, line);
 }
 
-function markDropped(
-  history: History,
-  connection: string,
-  packet: number,
-  where: readonly [string, string],
-  why: string,
-): void {
+function foldDrop(history: History, event: Extract<TraceEvent, { kind: 'drop' }>): void {
+  const { at, connection, packet, where, why, table } = event;
+  const dropped = { where, why, ...(event.fault !== undefined && { fault: faultAt(history, event.fault, at) }) };
+  push(history.losses, { at, connection, table, ...dropped });
+  foldTrips(history.trips, event);
   const { items } = history.messages;
   for (let i = items.length - 1, tried = 0; i >= 0 && tried < 200; i--, tried++) {
     const message = items[i];
     if (message?.connection !== connection || message.packet !== packet) continue;
-    items[i] = { ...message, dropped: { where, why } };
+    items[i] = { ...message, dropped };
     return;
   }
 }

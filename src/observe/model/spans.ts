@@ -25,6 +25,10 @@ export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fa
   });
 }
 
+/** A resized fault has one span for each size. */
+export const faultAt = ({ faults }: Pick<Spans, 'faults'>, id: string, at: Micros): FaultSpan | undefined =>
+  faults.items.findLast((span) => span.id === id && span.at <= at);
+
 export function foldElection(
   history: Spans,
   at: Micros,

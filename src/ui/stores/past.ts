@@ -103,6 +103,7 @@ export function historyAt(history: History, at: Micros): History {
     routings: cut(history.routings, at),
     trips: cut(history.trips, at),
     losses: cut(history.losses, at),
+    faultHits: cut(history.faultHits, at),
     lookups: cut(history.lookups, at),
     fileFailures: cut(history.fileFailures, at),
     firewallEdits: cut(history.firewallEdits, at),

@@ -1,0 +1,103 @@
+// What faults on Pods add to the answers about Pods, workloads, Services and autoscalers.
+import type { Pod } from '../../api/types.gen.ts';
+import { impactOnProbes } from '../../observe/diagnosis/fault-impact.ts';
+import { faultOnPod } from '../../observe/diagnosis/fault-victims.ts';
+import { ongoingHarm } from '../../observe/diagnosis/harm.ts';
+import { diagnoseMachineKill } from '../../observe/diagnosis/machine-memory.ts';
+import { processesOf } from '../../observe/diagnosis/overload.ts';
+import { statusesOf } from '../../observe/diagnosis/pod-report.ts';
+import { processOfContainer, type PodReason } from '../../observe/diagnosis/pod.ts';
+import { machineOfPod } from '../../observe/model/node-names.ts';
+import type { FaultSpan } from '../../observe/model/spans.ts';
+import type { StoredObject } from '../../observe/model/world.ts';
+import type { Observed } from '../../observe/model/writes.ts';
+import { membersOf } from '../../observe/selectors/members.ts';
+import { sentence } from '../../observe/selectors/words.ts';
+import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
+import type { Micros } from '../../sim/env.ts';
+import { impactTexts, probeImpactText } from '../impact-texts.ts';
+import type { Answer } from './answer.ts';
+
+export interface FaultEvidence {
+  readonly fault: FaultSpan;
+  readonly says: string;
+}
+
+/** The fault that made a Pod fail its probes or run out of memory. */
+export function faultBehindPod(
+  run: Observed,
+  pod: Partial<Pod>,
+  { kind }: PodReason,
+  at: Micros,
+): FaultEvidence | undefined {
+  if (run.history.faults.items.length === 0) return undefined;
+  if (kind === 'not-ready' || kind === 'probe-failed') {
+    const impact = impactOnProbes(run, pod, at);
+    return impact && { fault: impact.fault, says: probeImpactText(impact) };
+  }
+  return leakBehind(run, pod, at);
+}
+
+function leakBehind(run: Observed, pod: Partial<Pod>, now: Micros): FaultEvidence | undefined {
+  const kill = diagnoseMachineKill(run, pod, now);
+  const leaker = kill?.users.find((user) => faultOnPod(run, 'memory-leak', user.pod, kill.at))?.pod ?? pod;
+  const fault = memoryEnds(run, pod, now).flatMap((at) => faultOnPod(run, 'memory-leak', leaker, at) ?? [])[0];
+  const who = leaker.metadata?.uid === pod.metadata?.uid ? 'It' : `Its neighbour ${leaker.metadata?.name ?? ''}`;
+  return fault && { fault, says: `${who} has a memory leak.` };
+}
+
+/** The times at which the OOM killer or an eviction ended the Pod's current or previous containers. */
+function memoryEnds({ world }: Observed, pod: Partial<Pod>, now: Micros): Micros[] {
+  const isEvicted = pod.status?.reason === 'Evicted' && pod.status.message?.includes('memory') === true;
+  return [...processesOf(world, pod), ...earlierProcessesOf(world, pod)].flatMap((id) => {
+    const { state, since = now, outOfMemory } = world.processes.get(id) ?? {};
+    return state === 'exited' && since <= now && (outOfMemory || isEvicted) ? [since] : [];
+  });
+}
+
+const earlierProcessesOf = (world: Observed['world'], pod: Partial<Pod>): string[] =>
+  statusesOf(pod).map(({ lastState }) =>
+    processOfContainer(machineOfPod(world, pod), lastState?.terminated?.containerID),
+  );
+
+function podsBehind({ world }: Observed, stored: StoredObject): Partial<Pod>[] {
+  const members = stored.key.startsWith(PREFIX.pods) ? [stored] : membersOf(world, stored.key);
+  return members.map(({ key }) => readAs('pods', world.pods.get(key)));
+}
+
+/** Kubernetes can report an object as healthy while a fault spoils its requests. */
+export function withHarm(run: Observed, stored: StoredObject, answer: Answer | undefined): Answer | undefined {
+  const { world, history } = run;
+  if (world.faults.size === 0 || answer === undefined || answer.bad) return answer;
+  const pods = podsBehind(run, stored);
+  const isOwn = (other: Partial<Pod> | undefined): boolean =>
+    pods.some((pod) => pod.metadata?.uid === other?.metadata?.uid);
+  const { impact } =
+    ongoingHarm(run, world.now).find(({ impact: { client, server } }) => isOwn(client) || isOwn(server)) ?? {};
+  const paused = pods.flatMap((pod) => faultOnPod(run, 'pause', pod, world.now) ?? [])[0];
+  const fault = impact?.fault ?? paused;
+  const cause = history.causes.get(fault?.cause ?? '');
+  if (fault === undefined || cause === undefined) return answer;
+  const [says = '', ...details] = impact ? impactTexts(impact) : [sentence(fault.text)];
+  return { ...answer, bad: true, says, details: [...details, answer.says, ...(answer.details ?? [])], causes: [cause] };
+}
+
+/** The fault that was raising the measured usage when an autoscaler last added replicas. */
+export function faultBehindScaleUp(run: Observed, stored: StoredObject): FaultEvidence | undefined {
+  const { metadata, spec } = readAs('horizontalpodautoscalers', stored);
+  const change = run.history.autoscalings
+    .get(metadata?.uid ?? '')
+    ?.findLast(({ current, replicas }) => current !== replicas);
+  const resource = change?.metric?.name.split(' ')[0];
+  if (change === undefined || change.replicas < change.current || (resource !== 'cpu' && resource !== 'memory'))
+    return undefined;
+  const { kind = '', name = '' } = spec?.scaleTargetRef ?? {};
+  const key = `/registry/${kind.toLowerCase()}s/${partsOfKey(stored.key).namespace ?? ''}/${name}`;
+  const target = run.world.objects.get(key);
+  const [fault] = (target ? podsBehind(run, target) : []).flatMap(
+    (pod) => faultOnPod(run, resource === 'cpu' ? 'slow' : 'memory-leak', pod, change.at) ?? [],
+  );
+  const says =
+    resource === 'cpu' ? 'Slow CPU makes the same work take more CPU time.' : 'A memory leak is raising the usage.';
+  return fault && { fault, says };
+}
