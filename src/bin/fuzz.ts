@@ -1,4 +1,4 @@
-// `npm run fuzz [-- --seeds 50] [--seed 1] [--minutes 10] [--jobs N] [--shrink 60] [--etcd 4] [--faults any|leaders|clocks]`: random runs
+// `npm run fuzz [-- --seeds 50] [--seed 1] [--minutes 10] [--jobs N] [--shrink 60] [--etcd 4] [--faults any|leaders|clocks|apps]`: random runs
 // on every core. Each seed is a run of a whole cluster and `--etcd` runs of etcd alone. It prints progress on stderr and a JSON summary on
 // stdout. It shrinks a failing run, prints the command that replays it, and exits with code 1. With
 // `--kubernetes-version 1.35|1.36|all`, each version gets `--seeds` seeds of its own.

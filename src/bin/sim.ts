@@ -1,4 +1,4 @@
-// `npm run sim -- --seed N [--minutes M] [--seeds COUNT] [--faults any|leaders|clocks]`: runs seeds in this thread and prints one JSON line
+// `npm run sim -- --seed N [--minutes M] [--seeds COUNT] [--faults any|leaders|clocks|apps]`: runs seeds in this thread and prints one JSON line
 // for each. `--shrink RUNS`: repeats a failing seed with fewer inputs and prints the rest. `--keep 3,17`: uses only those inputs. `npm run
 // sim -- --etcd --seed N [--seconds S]`: runs etcd alone under constant faults. `npm run sim -- --recording FILE [--placement
 // in-thread|pool]`: replays a saved run and exits with code 1 if the result differs. `--kubernetes-version` works as in fuzz.ts.

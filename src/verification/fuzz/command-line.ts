@@ -3,7 +3,7 @@ import type { Flags } from '../../lib/flags.ts';
 import { FAULT_STYLES, type FaultStyle } from './faults.ts';
 import type { RandomPlan } from './plan.ts';
 
-/** Reads `--faults any|leaders|clocks`. Other values end the process with a message. */
+/** Reads `--faults any|leaders|clocks|apps`. Other values end the process with a message. */
 export function faultStyleOf(flags: Flags): FaultStyle {
   const given = flags.get('faults') ?? 'any';
   const style = FAULT_STYLES.find((name) => name === given);

@@ -9,13 +9,15 @@ import {
   zonesOf,
   type Topology,
 } from '../../cluster/topology.ts';
+import { appFaults } from './app-faults.ts';
 import { oneOf } from './typing.ts';
 
-/** Styles of faults: any, or frequent ones that change the leading scheduler or controller manager or the clocks. */
-export const FAULT_STYLES = ['any', 'leaders', 'clocks'] as const;
+/** Styles of faults: any on machines, frequent ones that change leaders or clocks, or those on applications. */
+export const FAULT_STYLES = ['any', 'leaders', 'clocks', 'apps'] as const;
 export type FaultStyle = (typeof FAULT_STYLES)[number];
 
 export function faults(random: Random, topology: Topology, from: Micros, until: Micros, style: FaultStyle): Input[] {
+  if (style === 'apps') return appFaults(random, topology, from, until);
   const inputs: Input[] = [];
   const pause = style === 'any' ? { least: 15, more: 45 } : { least: 4, more: 8 };
   for (
@@ -66,7 +68,7 @@ function healOf(command: string): string | undefined {
   return name === 'power-off' || name === 'torn-write' ? `power-on ${machine}` : `heal ${name}`;
 }
 
-const choicesOf: Readonly<Record<FaultStyle, (random: Random, topology: Topology) => string[]>> = {
+const choicesOf: Readonly<Record<Exclude<FaultStyle, 'apps'>, (random: Random, topology: Topology) => string[]>> = {
   any: anyFaults,
   leaders: leaderFaults,
   clocks: clockFaults,
