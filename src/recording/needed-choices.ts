@@ -5,7 +5,7 @@ import { textOf, wordsOf } from './mentions.ts';
 
 /** Faults, and commands that name a node, a machine's address or a pod's. */
 const MACHINES = /\bfault\b|\bcp-\d|\b10\.(?:0|244)\.\d|\bnodes?\b|\bzone\b/;
-const CONTROL_PLANE = /\bcp-\d|etcd|leader|\bzone\b|zone-outage|\b10\.0\.0\.(?:[4-9]|1[1-9])\b/;
+const CONTROL_PLANE = /\bcp-\d|etcd|leader|\bzone\b|zone-outage|\bmonkey\b|\b10\.0\.0\.(?:[4-9]|1[1-9])\b/;
 
 /** The choices that the recording's inputs depend on. With them, a replay in this build has the recorded hash. */
 export function neededChoices({ choices = {}, inputs, topology }: Recording): Choices {

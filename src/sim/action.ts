@@ -26,6 +26,8 @@ export type PersonAction =
       readonly scope?: Scope;
       /** Nobody healed it: its duration ran out. */
       readonly expired?: true;
+      /** The ID of the chaos monkey that did it. */
+      readonly monkey?: string;
     }
   | { readonly by: 'signal'; readonly signal: Signal; readonly process: ProcessId }
   /** Text for a process. The process that reads it usually records a more precise action. */
@@ -96,7 +98,7 @@ export function sentenceOf(action: Action, about?: ObjectName): Sentence {
       return { who: 'you', does: requestText(action, about) };
     case 'fault':
       if (action.expired) return { who: 'the fault', does: `"${action.text}" ended` };
-      return { who: 'you', does: faultText(action) };
+      return { who: action.monkey === undefined ? 'you' : 'the chaos monkey', does: faultText(action) };
     case 'signal':
       return { who: 'you', does: `sent ${action.signal} to ${action.process}` };
     case 'input':

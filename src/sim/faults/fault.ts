@@ -34,7 +34,14 @@ export interface Fault<Args extends object> {
   /** The parts that stop working. The page draws them and derives the cluster's reaction. */
   outage?(args: Args, scene: Scene): Outage;
   /** Makes it happen. Returns what lasts, or undefined if it is over when it is done. */
-  inject(world: World, args: Args, id: string): Lasting | undefined;
+  inject(world: World, args: Args, id: string, injector: Injector): Lasting | undefined;
+}
+
+/** Lets the chaos monkey inject and heal faults of its own. */
+export interface Injector {
+  /** Returns false if the command can't be carried out now. */
+  inject(command: string, id: string, healsAt: Micros): boolean;
+  heal(id: string): void;
 }
 
 export type Behaviour<Args extends object> = Pick<

@@ -12,6 +12,7 @@ import { killFault } from './kill.ts';
 import { latencyFault } from './latency.ts';
 import { lossFault } from './loss.ts';
 import { memoryLeakFault } from './memory-leak.ts';
+import { monkeyFault } from './monkey.ts';
 import { oneWayFault } from './one-way.ts';
 import { partitionFault } from './partition.ts';
 import { pauseFault } from './pause.ts';
@@ -81,7 +82,7 @@ export function parseFault(command: string, scene: Scene): ParsedFault {
     const meant = given.map(faultNamed).find((found) => found !== undefined);
     if (meant !== undefined) throw usage(meant);
     const names = faults.map((candidate) => candidate.name).join(', ');
-    throw new UsageError(`unknown fault "${name}"; expected one of: ${names}, heal, resize`);
+    throw new UsageError(`unknown fault "${name}"; expected one of: ${names}, monkey, heal, resize`);
   }
   const { words, duration } = splitDuration(named, given);
   const fault = namesPods(words, scene) ? onPods(named) : named;
@@ -106,16 +107,24 @@ function splitDuration(fault: Fault<object>, words: string[]): { words: string[]
 }
 
 function onPods(fault: Fault<object>): Fault<object> {
-  const { name, label, summary, verb, onMap, sizes, onPods: behaviour } = fault;
+  const { name, label, summary, verb, onMap, sizes, isInstant, onPods: behaviour } = fault;
   if (behaviour !== undefined)
-    return { name, label, summary, ...(verb && { verb }), ...(sizes && { sizes }), ...behaviour };
+    return {
+      name,
+      label,
+      summary,
+      ...(verb && { verb }),
+      ...(sizes && { sizes }),
+      ...(isInstant && { isInstant }),
+      ...behaviour,
+    };
   if (onMap === undefined || onMap.on.includes('pods')) return fault;
   throw new UsageError(`${name} acts on machines, not on Pods; usage: ${fault.usage}`);
 }
 
 /** The answer to `fault` alone. */
 function listOfFaults(): string {
-  const lines = [...faults, HEAL, RESIZE].map(
+  const lines = [...faults, monkeyFault, HEAL, RESIZE].map(
     ({ name, label, summary }) => `  ${name.padEnd(17)}${label.padEnd(21)}${summary}`,
   );
   return `Faults (\`fault NAME\` shows how to use one, and \`for 30s\` at the end heals it after that time):\n${lines.join('\n')}`;
@@ -136,7 +145,7 @@ const RESIZE = {
 };
 
 function faultNamed(name: string | undefined): Fault<object> | undefined {
-  return faults.find((candidate) => candidate.name === name);
+  return name === monkeyFault.name ? monkeyFault : faults.find((candidate) => candidate.name === name);
 }
 
 const MOST_REORDERED = 4;

@@ -9,7 +9,8 @@ import {
   type ActiveFault,
   type ParsedFault,
 } from '../faults/index.ts';
-import { calledIn, UsageError } from '../faults/fault.ts';
+import { calledIn, UsageError, type Injector } from '../faults/fault.ts';
+import { monkeyOf } from '../faults/monkey-id.ts';
 import { scopeName } from '../faults/pod-target.ts';
 import { kill, signal } from './processes.ts';
 import { deliver, newCause, type Process, type World } from './world.ts';
@@ -96,7 +97,8 @@ function applyFault(world: World, book: FaultBook, command: string): void {
 function injectOrHeal(world: World, book: FaultBook, command: string): void {
   const toHeal = healTargets(book.active, command);
   if (toHeal !== undefined) {
-    for (const fault of toHeal) heal(world, book, fault);
+    // Stopping a monkey heals its fault, which may be next in the list.
+    for (const fault of toHeal) if (book.active.has(fault.id)) heal(world, book, fault);
     return;
   }
   const resize = resizeTarget(book.active, command);
@@ -118,6 +120,7 @@ function inject(
   id: string,
   command: string,
   healsAt: Micros | undefined,
+  monkey?: string,
 ): void {
   const { name, verb } = fault;
   const targets = fault.targets(args);
@@ -131,8 +134,9 @@ function inject(
     text,
     ...(verb && { verb }),
     ...(scope && { scope }),
+    ...(monkey && { monkey }),
   });
-  const lasting = fault.inject(world, args, id);
+  const lasting = fault.inject(world, args, id, injectorOf(world, book, id));
   reviewFaults(world, book);
   if (lasting !== undefined) {
     const expiry = healsAt === undefined ? undefined : world.queue.schedule(healsAt, () => expire(world, book, id));
@@ -144,13 +148,40 @@ function inject(
   world.trace.record('kernel', record, world.cause);
 }
 
+function injectorOf(world: World, book: FaultBook, monkey: string): Injector {
+  return {
+    inject(command, id, healsAt) {
+      try {
+        const parsed = parseFault(command, world);
+        inject(world, book, parsed, id, command, parsed.fault.isInstant ? undefined : healsAt, monkey);
+        return true;
+      } catch (error) {
+        if (error instanceof UsageError) return false;
+        throw error;
+      } finally {
+        world.cause = undefined;
+      }
+    },
+    heal(id) {
+      const fault = book.active.get(id);
+      if (fault !== undefined) endFault(world, book, fault);
+    },
+  };
+}
+
 function expire(world: World, book: FaultBook, id: string): void {
   const fault = book.active.get(id);
-  if (fault !== undefined) heal(world, book, fault, { expired: true });
+  const monkey = monkeyOf(id);
+  if (fault !== undefined) heal(world, book, fault, { expired: true, ...(monkey && { monkey }) });
   world.cause = undefined;
 }
 
-function heal(world: World, book: FaultBook, fault: ActiveFault, how?: { readonly expired: true }): void {
+function heal(
+  world: World,
+  book: FaultBook,
+  fault: ActiveFault,
+  how?: { readonly expired: true; readonly monkey?: string },
+): void {
   const { name, targets, text, scope } = fault;
   const victims = scope === undefined ? { targets } : { targets: [scopeName(scope)], scope };
   world.cause = newCause(world, { by: 'fault', state: 'healed', fault: name, text, ...victims, ...how });

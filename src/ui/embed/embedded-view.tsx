@@ -15,6 +15,7 @@ import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { playThrough } from '../share/moments.ts';
 import { DifferenceCard } from '../share/replay-cards.tsx';
 import { DrillLayer } from '../drill/drill-layer.tsx';
+import { MonkeyLayer } from '../monkey/monkey-layer.tsx';
 import { useGuide } from '../stores/guide.ts';
 import { useHasInspector } from '../widgets/panes/frame-store.ts';
 import { fullPageOf, type Embedded } from './address.ts';
@@ -68,6 +69,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
         </Boundary>
       )}
       <DrillLayer />
+      <MonkeyLayer />
       {hasLesson && (
         <Boundary part="The lesson" area="lesson">
           <LessonParts />
@@ -115,7 +117,7 @@ function chooseCutaway({ view }: Run, { inside }: Embedded): void {
 
 function refuseDialogs(run: Run): () => void {
   return run.view.subscribe(({ dialog, toast, set }) => {
-    if (dialog === undefined) return;
+    if (dialog === undefined || dialog === 'monkey') return;
     set({ dialog: undefined });
     if (toast?.bad !== true) tell(run, 'This only works on the full page. Use the link above to open it.');
   });

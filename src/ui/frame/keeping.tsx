@@ -22,6 +22,7 @@ import { FilesDialog } from '../files/files-dialog.tsx';
 import type { Picked } from '../files/user-files.ts';
 import { GradesCard } from '../homework/grades-card.tsx';
 import { HandInCard, PlatformCard } from '../homework/platform-status.tsx';
+import { MonkeyLayer } from '../monkey/monkey-layer.tsx';
 import css from '../widgets/keeping.module.css';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
@@ -87,6 +88,7 @@ export function Keeping(): ReactNode {
         <OfflineCard />
       </Notices>
       <BranchLayer />
+      <MonkeyLayer />
       <DropZone take={hasDrill ? giveToDrill : undefined} />
       <DrillLayer />
       {dialog === 'files' && <FilesDialog />}

@@ -1,4 +1,18 @@
-import type { Command } from '../commands/registry.ts';
+import type { Command, CommandContext } from '../commands/registry.ts';
+
+const hasMonkey = ({ run }: CommandContext): boolean =>
+  [...run.trace.getState().live.model.world.faults.values()].some(({ fault }) => fault === 'monkey');
+
+const MONKEY: Command = {
+  name: 'Chaos monkey',
+  icon: 'dice',
+  description: 'Injects random faults until you switch it off',
+  isChecked: hasMonkey,
+  act(context) {
+    if (hasMonkey(context)) void context.run.control.fault('heal monkey');
+    else context.run.view.getState().set({ dialog: 'monkey' });
+  },
+};
 
 /** The commands that let Kubarium choose the fault. They end the fault menu. */
-export const SURPRISES: readonly Command[] = [];
+export const SURPRISES: readonly Command[] = [MONKEY];

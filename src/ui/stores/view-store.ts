@@ -131,6 +131,7 @@ export interface ViewState {
     | 'assignment'
     | 'homework'
     | 'grades'
+    | 'monkey'
     | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;
