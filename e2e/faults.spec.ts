@@ -23,10 +23,10 @@ test('three common faults come first; the page remembers that all were opened', 
   const items = page.locator('[data-fault]');
   await expect(items).toHaveText(['Power off', 'Cut network', 'Kill process']);
   await choose(page, 'Keep all faults in the toolbar', 'More faults');
-  await expect(items).toHaveCount(18);
+  await expect(items).toHaveCount(21);
   await page.goto('about:blank');
   cluster = await openCluster(page, SMALL);
-  await expect(items).toHaveCount(18);
+  await expect(items).toHaveCount(21);
   const labels = await items.locator('span').allInnerTexts();
   expect(new Set(labels).size).toBe(labels.length);
   for (const label of await items.locator('span').all())
@@ -111,7 +111,9 @@ test('the terminal lists the faults with the same words, and the page says what 
   await type('fault burn cp-1');
   await expect(cluster.terminal).toContainText('unknown fault "burn"');
   await type('fault pause worker-1/kubelet');
-  await expect(toast('kubelet on worker-1 is paused (fault pause worker-1/kubelet)')).toBeVisible();
+  await page.getByRole('button', { name: 'Change: kubelet on worker-1 is paused' }).click();
+  await expect(page.getByRole('menuitem')).toHaveAccessibleDescription('fault pause worker-1/kubelet');
+  await page.keyboard.press('Escape');
   await type('fault heal all');
   await expect(toast('kubelet on worker-1 is running again. Everything is healed.')).toBeVisible();
 });

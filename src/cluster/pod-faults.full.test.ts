@@ -180,6 +180,14 @@ test('a fault heals itself after its duration, which a resize keeps', async () =
   expect(active()).toEqual([]);
 });
 
+test('a resize with a duration sets a new deadline', async () => {
+  await fault('latency 1s svc/api for 1h');
+  await fault('resize latency 2s for 3s');
+  expect(active()).toMatchObject([{ command: 'latency 2s svc/api for 3s' }]);
+  await wait(3);
+  expect(active()).toEqual([]);
+});
+
 test('a leak without a limit grows until the kubelet evicts the Pod', async () => {
   await fault('memory-leak 980Mi/s deploy/redis');
   await wait(7.5);

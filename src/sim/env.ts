@@ -13,7 +13,7 @@ import type {
   IpRoute,
 } from './basics.ts';
 import type { HostSpec } from './host-spec.ts';
-import type { Isolation } from './isolation.ts';
+import type { Isolation, PodPart } from './isolation.ts';
 import type { GroupSpec, Resources } from './resources.ts';
 import type { HostServices } from './services.ts';
 import type { TableChanges, Tables } from './tables.ts';
@@ -320,6 +320,7 @@ export interface ExecSpec {
   readonly withParent?: boolean;
   readonly cgroup?: GroupSpec;
   readonly isolation?: Isolation | undefined;
+  readonly partOf?: PodPart;
   /** The process runs no program and costs almost nothing. It only has a PID, and waits for a signal to end it. */
   readonly passive?: boolean;
 }

@@ -25,6 +25,13 @@ export interface Isolation {
   readonly cgroup: string;
 }
 
+/** The names by which users know a process of a Pod. The shim and pause belong to no container. */
+export interface PodPart {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly container?: string;
+}
+
 export function namespacesOf(pid: number, isolation: Isolation | undefined): Namespaces {
   const own = isolation === undefined ? INIT_PID : pid;
   const created = { cgroup: own, ipc: own, mnt: own, net: own, pid: own, uts: own };

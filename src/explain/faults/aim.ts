@@ -1,5 +1,5 @@
 import { targetName, type Target } from '../../observe/model/target.ts';
-import { livingProcessesOf } from '../../observe/model/sandboxes.ts';
+import { livingProcessesOf, podPart } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { Micros } from '../../sim/env.ts';
 import { directoryOf } from '../../observe/selectors/directory.ts';
@@ -73,18 +73,19 @@ function readScene(world: World): Scene {
       },
     ]),
   );
-  const pods = new Map<string, string>();
-  for (const { uid, node, containers } of world.sandboxes.values())
-    for (const { id } of containers.values()) pods.set(`${node}/${id}`, uid);
+  const owners = new Map<string, Pick<SceneProcess, 'pod' | 'partOf'>>();
+  for (const sandbox of world.sandboxes.values())
+    for (const [container, { id }] of sandbox.containers)
+      owners.set(`${sandbox.node}/${id}`, { pod: sandbox.uid, partOf: { ...podPart(sandbox), container } });
   for (const { id, host, program, state } of world.processes.values()) {
     if (state === 'exited') continue;
     const name = id.slice(host.length + 1);
-    hosts.get(host)?.processes.set(name, { id, name, program, paused: state === 'paused', pod: pods.get(id) });
+    hosts.get(host)?.processes.set(name, { id, name, program, paused: state === 'paused', ...owners.get(id) });
   }
   for (const sandbox of world.sandboxes.values())
     for (const { id, program } of livingProcessesOf(sandbox)) {
       const name = id.slice(sandbox.node.length + 1);
-      hosts.get(sandbox.node)?.passive.set(name, { id, name, program, paused: false });
+      hosts.get(sandbox.node)?.passive.set(name, { id, name, program, paused: false, partOf: podPart(sandbox) });
     }
   return { hosts, directory: directoryOf(world) };
 }

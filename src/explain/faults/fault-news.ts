@@ -3,14 +3,15 @@ import type { History } from '../../observe/model/history.ts';
 import type { World } from '../../observe/model/world.ts';
 import { sentence } from '../../observe/selectors/words.ts';
 
-/** The results of an instant's faults and heals. Empty: there are none. */
-export function newsAt(history: History, world: World, at: Micros): string {
+/** The results of an instant's faults and heals. Empty: there are none. `isVeiled`: the user has to find the other faults. */
+export function newsAt(history: History, world: World, at: Micros, isVeiled = false): string {
   const healed = history.faults.items.flatMap((span) => (span.until === at && span.healed ? [span.healed] : []));
   const begun = history.faults.items.filter((span) => span.at === at && span.healed === undefined);
   if (begun.length > 0) return begun.map(({ text }) => sentence(text)).join('. ');
   if (healed.length === 0) return '';
   // Each text describes the moment after its own heal, so the next heal of the same instant may outdate it.
   const done = healed.length > 1 ? `${healed.length} faults were healed` : sentence(healed[0] ?? '');
+  if (isVeiled) return `${done}.`;
   const left = brokenNow(world);
   return left.length === 0 ? `${done}. Everything is healed.` : `${done}. Still broken: ${left.join('; ')}.`;
 }

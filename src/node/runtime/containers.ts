@@ -39,7 +39,7 @@ import { simulationOf, workloadOf } from './simulation.ts';
 import { idleMemory, inheritedMemory, initMemoryProblem, programOf } from './memory.ts';
 import { fileName, profileProblem, startProblem } from './start-checks.ts';
 import { Ids } from './ids.ts';
-import { containerIsolation } from './isolation.ts';
+import { containerIsolation, podPart } from './isolation.ts';
 
 /** Time to create a container's snapshot and task. */
 const CREATE_TIME = 20 * MILLISECOND;
@@ -196,6 +196,7 @@ export class Containers {
       ip,
       cgroup,
       isolation,
+      partOf: { ...podPart(sandbox), container: record.config.metadata.name },
       ...(family.ownWorker === true ? { ownWorker: true } : {}),
     });
     this.#records.put({ ...record, state: 'CONTAINER_RUNNING', startedAt: this.#env.now(), pid: child.pid, isolation });

@@ -1,10 +1,14 @@
 // Decides which namespaces a Pod's processes share. Models containerd's WithPodNamespaces and its sandbox spec.
 import type { RuntimeInfo } from '../../api/protocols/cri.ts';
-import { INIT_PID, PAUSE_PROGRAM, type Isolation } from '../../sim/isolation.ts';
+import { INIT_PID, PAUSE_PROGRAM, type Isolation, type PodPart } from '../../sim/isolation.ts';
 import type { ContainerRecord, SandboxRecord } from './records.ts';
 
 /** Containers that share a PID namespace number their processes in separate blocks, because none knows the others' counters. */
 const PID_BLOCK = 1_000;
+
+export function podPart({ config: { metadata } }: SandboxRecord): PodPart {
+  return { namespace: metadata.namespace, pod: metadata.name };
+}
 
 /** pause creates the namespaces that the Pod doesn't take from the machine. */
 export function pauseIsolation(sandbox: SandboxRecord): Isolation {

@@ -11,7 +11,7 @@ import { mapPorts, unmapPorts, type Mapped } from './port-mappings.ts';
 import { decodeSandbox, RecordStore, type SandboxRecord } from './records.ts';
 import { initMemoryProblem } from './memory.ts';
 import { Ids } from './ids.ts';
-import { pauseIsolation } from './isolation.ts';
+import { pauseIsolation, podPart } from './isolation.ts';
 
 /** Time to create a network namespace and its interface. */
 const SETUP_TIME = 120 * MILLISECOND;
@@ -80,7 +80,8 @@ export class Sandboxes {
 
   #startProcesses(record: SandboxRecord): void {
     const { id, ip, config } = record;
-    const start = (spec: ExecSpec): void => this.#watch(id, this.#env.exec({ ...spec, passive: true }));
+    const partOf = podPart(record);
+    const start = (spec: ExecSpec): void => this.#watch(id, this.#env.exec({ ...spec, partOf, passive: true }));
     // Passive processes count their PIDs downwards, so this order gives the shim the lower one.
     const args = { argv: ['/pause'], hostname: config.hostname };
     start({ program: PAUSE_PROGRAM, name: id, args, ip, isolation: pauseIsolation(record) });

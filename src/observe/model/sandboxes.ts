@@ -1,12 +1,18 @@
 // The processes that make up a Pod on its machine.
 import type { ContainerStateTerminated, Pod } from '../../api/types.gen.ts';
 import type { ProcessId } from '../../sim/env.ts';
+import type { PodPart } from '../../sim/isolation.ts';
 import { residentsOf } from './residents.ts';
 import { hostOf, type SandboxProcess, type SandboxState, type World } from './world.ts';
 
 /** The kubelet knows a static Pod by another uid than its mirror Pod in the API. */
 export const runtimeUid = ({ metadata }: Partial<Pod>): string =>
   metadata?.annotations?.['kubernetes.io/config.mirror'] ?? metadata?.uid ?? '';
+
+export function podPart(sandbox: SandboxState): PodPart {
+  const [namespace = '', pod = ''] = sandbox.pod.split('/');
+  return { namespace, pod };
+}
 
 /** Its shim and its pause process, as long as they run. */
 export const livingProcessesOf = ({ state, shim, pause }: SandboxState): SandboxProcess[] =>

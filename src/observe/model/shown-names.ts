@@ -11,6 +11,10 @@ export function shownNames(text: string): string {
   return text.replace(OUTSIDE, 'your kubectl');
 }
 
+/** A fault's command is worth showing only if it has no internal name in it. */
+export const isReadable = (command: string): boolean =>
+  shownNames(command) === command && !command.split(' ').some((word) => CONTAINER_ID.test(word));
+
 /** The texts of faults appear all over the page. */
 export function withShownNames(event: TraceEvent): TraceEvent {
   if (event.kind === 'fault') return { ...event, text: shownNames(event.text) };

@@ -17,6 +17,7 @@ export const clockSkewFault: Fault<ClockSkew> = {
   summary: 'sets the clock ahead or back; with /s, it drifts by that much every second',
   onMap: {
     group: 'machine',
+    brief: "Makes a machine's clock wrong",
     key: 'c',
     icon: 'skew',
     on: ['machine'],

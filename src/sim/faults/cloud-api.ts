@@ -12,14 +12,16 @@ export function cloudApiFault(
     readonly state: string;
     readonly follows: string;
     readonly key: string;
+    readonly brief: string;
   },
 ): Fault<object> {
-  const { state, follows, key, ...named } = texts;
+  const { state, follows, key, brief, ...named } = texts;
   const fault: Fault<object> = {
     ...named,
     usage: named.name,
     onMap: {
       group: 'cloud',
+      brief,
       key,
       icon: 'cloud',
       on: ['machine'],

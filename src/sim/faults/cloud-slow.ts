@@ -5,6 +5,7 @@ export const cloudSlowFault = cloudApiFault('slow', {
   label: 'Slow cloud API',
   key: 'a',
   summary: 'delays every cloud API response by 20 s',
+  brief: 'Delays every response by 20 s',
   state: 'the cloud API is slow',
   follows: 'Changes to machines, disks and load balancers take longer.',
 });

@@ -5,6 +5,7 @@ export const cloudThrottledFault = cloudApiFault('throttled', {
   label: 'Throttled cloud API',
   key: 'q',
   summary: 'limits the cloud API to one request every 10 s; the others get 429',
+  brief: 'Rejects most requests with 429',
   state: 'the cloud API is throttling its clients',
   follows: 'Clients retry later, so changes are delayed.',
 });

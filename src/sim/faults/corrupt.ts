@@ -15,6 +15,7 @@ export const corruptFault: Fault<Corrupt> = {
   summary: 'flips a bit in the last line of a file, which goes unnoticed until the file is read again',
   onMap: {
     group: 'disk',
+    brief: "Flips a bit in etcd's write-ahead log",
     key: 'v',
     icon: 'flip',
     on: ['machine'],

@@ -19,7 +19,8 @@ export const dnsErrorFault: Fault<DnsError> = {
   summary: "makes a Pod's DNS lookups, or all lookups of a Service, fail or time out",
   onMap: {
     group: 'app',
-    key: 'u',
+    brief: 'Makes name lookups fail or time out',
+    key: '6',
     icon: 'signpost',
     on: ['pods', 'service', 'call'],
     command: (where) => `dns-error servfail ${where}`,

@@ -13,6 +13,7 @@ export const duplicateFault: Fault<Duplicate> = {
   summary: 'delivers some packets twice; the receiver drops the duplicates by sequence number',
   onMap: {
     group: 'network',
+    brief: 'Delivers some packets twice',
     key: 't',
     icon: 'copy',
     on: ['machine', 'link'],

@@ -144,8 +144,23 @@ export function calledIn(scene: Scene, target: string): string {
   if (slash < 0) return target;
   const host = target.slice(0, slash);
   const name = target.slice(slash + 1);
-  const process = scene.hosts.get(host)?.processes.get(name) ?? passiveNamed(scene, target);
-  return `${process === undefined ? name : nameOf(process)} on ${host}`;
+  const processes = [...(scene.hosts.get(host)?.processes.values() ?? [])];
+  const process =
+    processes.find((each) => each.name === name) ??
+    processes.find((each) => each.program === name) ??
+    passiveNamed(scene, target);
+  if (process === undefined) return `${name} on ${host}`;
+  return nameInPod(process, processes) ?? `${nameOf(process)} on ${host}`;
+}
+
+/** Calls a process after its Pod, unless it is a component, which the map shows under its own name. */
+function nameInPod({ program, partOf }: SceneProcess, neighbours: readonly SceneProcess[]): string | undefined {
+  if (partOf === undefined) return undefined;
+  const { namespace, pod, container } = partOf;
+  if (container === undefined) return `the ${program} process of ${pod}`;
+  if (namespace === 'kube-system' && container === program) return undefined;
+  const containers = neighbours.filter((each) => each.partOf?.namespace === namespace && each.partOf.pod === pod);
+  return containers.length > 1 ? `container ${container} of ${pod}` : pod;
 }
 
 export function usage({ usage, onPods }: Pick<Fault<object>, 'usage' | 'onPods'>): UsageError {
@@ -192,8 +207,10 @@ export function showMicros(micros: Micros): string {
 
 /** How the map offers a fault. */
 export interface OnMap {
-  /** `common` ones are shown first. */
-  readonly group: 'common' | 'app' | 'network' | 'machine' | 'disk' | 'cloud';
+  /** What it hits. The menu's headings follow this and `on`. */
+  readonly group: 'machine' | 'network' | 'process' | 'app' | 'disk' | 'cloud';
+  /** One short line for the menu. */
+  readonly brief: string;
   /** Arms it from the keyboard. */
   readonly key: string;
   /** Name of a drawing in ui/base/icons.tsx. */

@@ -9,6 +9,7 @@ export const fullDiskFault: Fault<{ readonly host: string }> = {
   summary: 'fills a disk, so writes fail with "no space left on device"; existing data is kept',
   onMap: {
     group: 'disk',
+    brief: 'Makes writes fail for lack of space',
     key: 'n',
     icon: 'full',
     on: ['machine'],

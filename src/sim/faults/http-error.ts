@@ -24,8 +24,9 @@ export const httpErrorFault: Fault<HttpError> = {
   summary: 'answers a share of plain HTTP requests with an error status',
   onMap: {
     group: 'app',
+    brief: 'Fails a share of HTTP requests with 503',
     key: '5',
-    icon: 'flag',
+    icon: 'error',
     on: ['pods', 'service', 'call'],
     command: (where) => `http-error 503 30% ${where}`,
   },

@@ -58,7 +58,7 @@ export const faults: readonly Fault<object>[] = [
   zoneOutageFault,
 ];
 
-const GROUPS = ['common', 'app', 'network', 'machine', 'disk', 'cloud'] as const;
+const GROUPS = ['machine', 'network', 'process', 'app', 'disk', 'cloud'] as const;
 
 /** The faults that the map offers, in the order of its palette. */
 export const offeredFaults: readonly OfferedFault[] = GROUPS.flatMap((group) =>
@@ -140,7 +140,7 @@ const HEAL = {
 const RESIZE = {
   name: 'resize',
   label: 'Resize',
-  usage: 'resize <id> <size>',
+  usage: 'resize <id> <size> [for <duration>]',
   summary: "changes an active fault's delay, share, rate or factor",
 };
 
@@ -188,10 +188,11 @@ export function healTargets(active: ReadonlyMap<string, ActiveFault>, command: s
 export function resizeTarget(
   active: ReadonlyMap<string, ActiveFault>,
   command: string,
-): { readonly fault: ActiveFault; readonly command: string } | undefined {
+): { readonly fault: ActiveFault; readonly command: string; readonly hasDuration: boolean } | undefined {
   const [verb, what, size, ...rest] = splitWords(command);
   if (verb !== 'resize') return undefined;
-  if (what === undefined || size === undefined || rest.length > 0) throw usage(RESIZE);
+  const hasDuration = rest.length === 2 && rest[0] === 'for';
+  if (what === undefined || size === undefined || (rest.length > 0 && !hasDuration)) throw usage(RESIZE);
   const [fault, other] = activeFaults(active, what);
   if (fault === undefined || other !== undefined)
     throw new UsageError(`several faults are called ${what}; use a number`);
@@ -202,7 +203,8 @@ export function resizeTarget(
     words.splice(sizes.implied.at, 0, sizes.implied.word);
   const at = words.findIndex((word) => sizes.pattern.test(word));
   if (!sizes.pattern.test(size)) throw new UsageError(`expected a size such as ${words[at]}, not "${size}"`);
-  return { fault, command: words.with(at, size).join(' ') };
+  const kept = hasDuration && words.at(-2) === 'for' ? words.slice(0, -2) : words;
+  return { fault, command: [...kept.with(at, size), ...rest].join(' '), hasDuration };
 }
 
 function activeFaults(active: ReadonlyMap<string, ActiveFault>, what: string): ActiveFault[] {

@@ -31,7 +31,14 @@ export const killFault: Fault<{ readonly process: string }> = {
   usage: 'kill <machine>/<process>',
   summary: 'kills a process with SIGKILL, which resets its connections',
   verb: 'killed',
-  onMap: { group: 'common', key: 'k', icon: 'kill', on: ['process', 'pods'], command: (where) => `kill ${where}` },
+  onMap: {
+    group: 'process',
+    brief: 'Sends SIGKILL, which resets its connections',
+    key: 'k',
+    icon: 'kill',
+    on: ['process', 'pods'],
+    command: (where) => `kill ${where}`,
+  },
   isInstant: true,
   onPods,
   parse(words, scene) {

@@ -27,6 +27,7 @@ export const latencyFault: Fault<Links & Latency> = {
   summary: 'delays packets by a fixed time, plus optional random jitter',
   onMap: {
     group: 'network',
+    brief: 'Delays every packet',
     key: 'l',
     icon: 'latency',
     on: ['machine', 'link', 'pods', 'service', 'call'],

@@ -28,6 +28,7 @@ export const lossFault: Fault<Links & Loss> = {
   summary: 'drops some packets, so retransmissions slow the traffic down',
   onMap: {
     group: 'network',
+    brief: 'Drops some packets, which TCP sends again',
     key: 'd',
     icon: 'loss',
     on: ['machine', 'link', 'pods', 'service', 'call'],

@@ -21,7 +21,14 @@ export const memoryLeakFault: Fault<MemoryLeak> = {
   label: 'Memory leak',
   usage: `memory-leak <size>/s <target>   ${TARGET_USAGE}`,
   summary: "grows a container's memory until it is OOM-killed or its Pod is evicted",
-  onMap: { group: 'app', key: 'y', icon: 'full', on: ['pods'], command: (where) => `memory-leak 5Mi/s ${where}` },
+  onMap: {
+    group: 'app',
+    brief: 'Grows until it is OOMKilled or evicted',
+    key: 'y',
+    icon: 'leak',
+    on: ['pods'],
+    command: (where) => `memory-leak 5Mi/s ${where}`,
+  },
   sizes: { pattern: RATE, choices: ['1Mi/s', '5Mi/s', '20Mi/s', '100Mi/s'] },
   parse([rate, ...words], scene) {
     if (rate === undefined || words.length === 0) throw usage(memoryLeakFault);

@@ -8,6 +8,7 @@ export const oneWayFault: Fault<Links> = {
   summary: 'blocks traffic in one direction only',
   onMap: {
     group: 'network',
+    brief: 'Blocks traffic in one direction only',
     key: 'w',
     icon: 'oneWay',
     on: ['machine', 'link'],

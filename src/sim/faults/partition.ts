@@ -20,7 +20,8 @@ export const partitionFault: Fault<Links> = {
   usage: `partition ${LINKS_USAGE}`,
   summary: 'cuts off machines, Pods or a Service: connections stall, then time out',
   onMap: {
-    group: 'common',
+    group: 'network',
+    brief: 'Drops all packets, so connections time out',
     key: 'x',
     icon: 'partition',
     on: ['machine', 'link', 'pods', 'service', 'call'],

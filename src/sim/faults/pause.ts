@@ -56,7 +56,8 @@ export const pauseFault: Fault<{ readonly target: string }> = {
   summary: 'freezes a process or a whole machine, so it stops responding until you heal it',
   verb: 'paused',
   onMap: {
-    group: 'machine',
+    group: 'process',
+    brief: 'Freezes it, but leaves its connections open',
     key: 'p',
     icon: 'pause',
     on: ['machine', 'process', 'pods'],
@@ -66,7 +67,7 @@ export const pauseFault: Fault<{ readonly target: string }> = {
   parse(words, scene) {
     const word = onlyWord(words, pauseFault);
     const target = word.includes('/') ? processNamed(scene, word) : poweredHost(scene, word);
-    if (target.paused) throw new UsageError(`${word} is already paused; use: heal pause`);
+    if (target.paused) throw new UsageError(`${calledIn(scene, word)} is already paused; use: heal pause`);
     return { target: 'id' in target ? target.id : target.name };
   },
   targets: ({ target }) => [target],

@@ -174,7 +174,7 @@ const refused: Readonly<Record<string, string | undefined>> = {
   ),
   ...Object.fromEntries(
     offeredFaults
-      .filter(({ onMap }) => onMap.group === 'cloud')
+      .filter(({ name, onMap }) => onMap.group === 'cloud' || name === 'zone-outage')
       .flatMap((fault) =>
         Object.entries(targets).map(([name, target]) => [
           `${fault.name} ${name}`,

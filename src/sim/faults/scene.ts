@@ -1,4 +1,5 @@
 import type { Directory } from '../directory.ts';
+import type { PodPart } from '../isolation.ts';
 
 /** The facts that decide whether a fault is possible. The kernel's world has them, and so has the page's record of it. */
 export interface Scene {
@@ -25,5 +26,6 @@ export interface SceneProcess {
   readonly program: string;
   /** For a container: the UID of its Pod. */
   readonly pod?: string | undefined;
+  readonly partOf?: PodPart | undefined;
   readonly paused: boolean;
 }

@@ -14,6 +14,7 @@ export const slowDiskFault: Fault<SlowDisk> = {
   summary: 'delays every fsync on a machine',
   onMap: {
     group: 'disk',
+    brief: 'Delays every fsync, which stalls etcd',
     key: 'f',
     icon: 'disk',
     on: ['machine'],

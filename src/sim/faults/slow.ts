@@ -59,7 +59,8 @@ export const slowFault: Fault<Slow> = {
   usage: 'slow <machine> <n>x | slow <machine>/<process> <n>x',
   summary: 'starves a machine or a process of CPU, so its work takes n times as long and queues up',
   onMap: {
-    group: 'machine',
+    group: 'process',
+    brief: 'Makes its work take longer and queue up',
     key: 's',
     icon: 'slow',
     on: ['machine', 'process', 'pods'],

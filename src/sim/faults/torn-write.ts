@@ -9,6 +9,7 @@ export const tornWriteFault: Fault<{ readonly host: string }> = {
   summary: "cuts the power in the middle of etcd's next write: its log ends with half a record",
   onMap: {
     group: 'disk',
+    brief: "Cuts the power during etcd's next write",
     key: 'r',
     icon: 'torn',
     on: ['machine'],

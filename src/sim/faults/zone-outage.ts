@@ -13,7 +13,8 @@ export const zoneOutageFault: Fault<ZoneOutage> = {
   usage: 'zone-outage <zone>',
   summary: 'cuts the power to all machines in a zone',
   onMap: {
-    group: 'cloud',
+    group: 'machine',
+    brief: 'Powers off every machine in a zone',
     key: 'e',
     icon: 'power',
     on: ['machine'],

@@ -103,14 +103,14 @@ function injectOrHeal(world: World, book: FaultBook, command: string): void {
   }
   const resize = resizeTarget(book.active, command);
   const parsed = parseFault(resize?.command ?? command, world);
+  const healsAt = parsed.duration && world.now + parsed.duration;
   if (resize === undefined) {
-    const { duration } = parsed;
-    inject(world, book, parsed, String(book.next), command, duration && world.now + duration);
+    inject(world, book, parsed, String(book.next), command, healsAt);
     book.next++;
     return;
   }
   endFault(world, book, resize.fault, true);
-  inject(world, book, parsed, resize.fault.id, resize.command, resize.fault.expiry?.at);
+  inject(world, book, parsed, resize.fault.id, resize.command, resize.hasDuration ? healsAt : resize.fault.expiry?.at);
 }
 
 function inject(

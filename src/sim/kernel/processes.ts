@@ -201,9 +201,9 @@ export function exec(world: World, parent: Process, pid: number, spec: ExecSpec,
 }
 
 function startPassive(world: World, host: Host, link: ChildLink, spec: ExecSpec, cause: string | undefined): void {
-  const { name, program, args, isolation, ip = host.ip } = spec;
+  const { name, program, args, isolation, partOf, ip = host.ip } = spec;
   const [id, pid, startedAt] = [`${host.name}/${name}`, link.pid, world.now];
-  host.passive.set(name, { id, name, program, args, host, pid, ip, isolation, link, startedAt, paused: false });
+  host.passive.set(name, { id, name, program, args, host, pid, ip, isolation, partOf, link, startedAt, paused: false });
   world.trace.record(id, { kind: 'passive', process: id, state: 'started', program, pid, isolation }, cause);
 }
 
@@ -254,6 +254,7 @@ function start(
     link,
     withParent: spec.withParent ?? false,
     isolation: spec.isolation,
+    partOf: spec.partOf,
     pod: spec.cgroup?.pod?.uid,
     startedAt: world.now,
     children: new Map(),

@@ -15,7 +15,7 @@ import type {
   Tables,
 } from '../env.ts';
 import type { EventQueue, Scheduled } from '../event-queue.ts';
-import type { Isolation } from '../isolation.ts';
+import type { Isolation, PodPart } from '../isolation.ts';
 import type { HostSpec, InitProcess } from '../host-spec.ts';
 import type { Tls } from '../session.ts';
 import type { JournalLine, PowerAction } from '../services.ts';
@@ -193,6 +193,7 @@ export interface Process {
   readonly link: ChildLink | undefined;
   readonly withParent: boolean;
   readonly isolation: Isolation | undefined;
+  readonly partOf: PodPart | undefined;
   /** For a container: the UID of its Pod. */
   readonly pod: string | undefined;
   readonly startedAt: Micros;
@@ -233,7 +234,7 @@ export interface ChildLink {
 /** A process without a program, such as a Pod's shim or pause. See `ExecSpec.passive`. */
 export interface PassiveProcess extends Pick<
   Process,
-  'id' | 'name' | 'program' | 'args' | 'host' | 'pid' | 'ip' | 'isolation' | 'startedAt' | 'paused'
+  'id' | 'name' | 'program' | 'args' | 'host' | 'pid' | 'ip' | 'isolation' | 'partOf' | 'startedAt' | 'paused'
 > {
   readonly link: ChildLink;
 }

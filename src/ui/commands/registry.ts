@@ -11,6 +11,9 @@ export interface CommandContext {
   readonly run: Run;
 }
 
+/** Where a drag begins. */
+export type Press = Pick<PointerEvent<HTMLElement>, 'button' | 'clientX' | 'clientY' | 'currentTarget'>;
+
 /** An action of the page. Keys, buttons, menus and the search come from commands. */
 export interface Command {
   readonly name: string;
@@ -24,7 +27,7 @@ export interface Command {
   /** Makes its menu entry a checkbox. */
   isChecked?({ page, run }: CommandContext): boolean;
   /** Users can drag it out of a menu. */
-  drag?({ page, run }: CommandContext, event: PointerEvent<HTMLElement>): void;
+  drag?({ page, run }: CommandContext, press: Press): void;
   /** In the form of `keyOf`. */
   readonly key?: string;
   /** A letter can begin a word for the terminal. So its command either waits, or returns a function that takes it back. */

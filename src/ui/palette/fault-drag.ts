@@ -1,4 +1,4 @@
-import type { PointerEvent as ReactPointerEvent } from 'react';
+import type { Press } from '../commands/registry.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { aimAt, type Aim } from '../../explain/faults/aim.ts';
 import type { Run } from '../session/run.ts';
@@ -8,7 +8,7 @@ import { shownNames } from '../../observe/model/shown-names.ts';
 import { trackDrag } from './pointer-drag.ts';
 
 /** Carries a fault from the toolbar to the target where it is dropped. Works for mouse, pen and touch. */
-export function startFaultDrag(run: Run, fault: string, event: ReactPointerEvent<HTMLElement>): void {
+export function startFaultDrag(run: Run, fault: string, event: Press): void {
   if (event.button !== 0) return;
   const source = event.currentTarget;
   const { set } = run.view.getState();

@@ -3,18 +3,19 @@ import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import { useIsFirstScreen } from '../examples/opening.ts';
-import { FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
+import { commonFaults, FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRun, useView } from '../session/use-run.ts';
-import { useIsPhone } from '../widgets/panes/phone.ts';
+import { useIsPhone, useMediaQuery } from '../widgets/panes/phone.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { disarm, startFaultDrag } from './fault-drag.ts';
+import { faultSections } from './fault-menu.ts';
 import { ADD_COMMANDS, faultCommand, showAllFaults, useShowsAllFaults } from './palette-commands.ts';
 import css from './palette.module.css';
 import { SURPRISES } from './surprises.ts';
 
-/** Power off comes first, because a newcomer drags it first. */
-const COMMON = FAULTS.filter(({ common }) => common).reverse();
-const RARE = FAULTS.filter(({ common }) => !common);
+/** A narrow toolbar hides some of its buttons. */
+const isInToolbar = (name: string): boolean =>
+  (document.querySelector(`[data-fault="${name}"]`)?.getClientRects().length ?? 0) > 0;
 
 /** The right part of the picture's toolbar. Users drag a fault onto its target, or click it and then the target. */
 export function FaultTools(): ReactNode {
@@ -22,9 +23,12 @@ export function FaultTools(): ReactNode {
   const isPhone = useIsPhone();
   // The invitation already says what to drag.
   const hasHint = !useIsFirstScreen() && !isPhone;
-  const shown = isPhone ? [] : showsAll ? [...COMMON, ...RARE] : COMMON;
-  // A narrow toolbar drops common faults too, so the menu has all.
-  const all = [COMMON, RARE].map((faults) => faults.map(faultCommand));
+  const isTouch = useMediaQuery('(pointer: coarse)');
+  const mode = useView((view) => view.mode);
+  const common = commonFaults(mode);
+  const rare = showsAll ? FAULTS.filter((fault) => !common.includes(fault)) : [];
+  const shown = isPhone ? [] : [...common, ...rare];
+  const last = isPhone ? { heading: 'Add', commands: ADD_COMMANDS } : [showAllFaults(!showsAll)];
   return (
     <>
       <ActiveFaults />
@@ -32,7 +36,7 @@ export function FaultTools(): ReactNode {
         className={css.tools}
         role="group"
         aria-label="faults"
-        data-wraps={shown.length > COMMON.length || undefined}
+        data-wraps={shown.length > common.length || undefined}
       >
         {hasHint && <span className={css.hint}>Drag a fault</span>}
         {shown.map((fault) => (
@@ -41,7 +45,13 @@ export function FaultTools(): ReactNode {
         <CommandMenu
           label="More faults"
           className={css.pill}
-          groups={[...all, SURPRISES, isPhone ? ADD_COMMANDS : [showAllFaults(!showsAll)]]}
+          isWide
+          note={
+            isTouch
+              ? 'Hold a fault to drag it, or tap it and then its target.'
+              : 'Drag a fault onto its target, or click it and then the target.'
+          }
+          groups={[...faultSections(mode, isInToolbar), { heading: 'Let Kubarium choose', commands: SURPRISES }, last]}
         >
           {isPhone ? 'Faults' : 'More'}
         </CommandMenu>

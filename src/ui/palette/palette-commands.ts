@@ -48,8 +48,7 @@ export const faultCommand = ({ name, label, key, icon, accepts }: FaultKind): Co
   hint: `Drag it onto ${accepts}, or click it and then the target`,
   key: key.toUpperCase(),
   letter: 'arms',
-  // A finger scrolls the menu.
-  drag: ({ run }, event) => void (event.pointerType === 'mouse' && startFaultDrag(run, name, event)),
+  drag: ({ run }, press) => startFaultDrag(run, name, press),
   act({ run }) {
     armFault(run, name);
     return () => disarm(run);

@@ -1,16 +1,23 @@
+import { create } from 'zustand';
 import { LOOKAHEAD, type Micros } from '../../sim/env.ts';
 import { newsAt } from '../../explain/faults/fault-news.ts';
 import type { RunStores } from './run-state.ts';
+import { currentVeil } from '../stores/guide.ts';
 import type { TraceStore } from '../stores/trace-store.ts';
 import { inputs } from './inputs.ts';
 import { messageOf, REPLAYING } from './messages.ts';
-import { CONTAINER_ID, shownNames } from '../../observe/model/shown-names.ts';
+import { isReadable, shownNames } from '../../observe/model/shown-names.ts';
 
 /** The state of the cluster after a fault, or the reason why nothing happened. */
 export interface FaultResult {
   readonly text: string;
   readonly bad: boolean;
+  /** The command has started or changed a fault that lasts. */
+  readonly lasts?: boolean;
 }
+
+/** The toolbar is on the page, so a fault that lasts gets a chip. */
+export const useHasChips = create<boolean>()(() => false);
 
 /** All faults and heals use this function. `command`: the words after `fault`. */
 export async function injectFault({ state, trace }: RunStores, command: string): Promise<FaultResult> {
@@ -22,7 +29,8 @@ export async function injectFault({ state, trace }: RunStores, command: string):
   try {
     const { at } = await session.input(inputs.fault(command));
     const news = await faultNews(trace, at);
-    if (news !== '') return { text: news, bad: false };
+    const lasts = [...trace.getState().live.model.world.faults.values()].some((fault) => fault.at === at);
+    if (news !== '') return { text: news, bad: false, lasts };
     // The page shows faults with a delay, so only the run knows whether something is broken.
     return command === 'heal all'
       ? { text: 'Nothing is broken', bad: false }
@@ -32,12 +40,10 @@ export async function injectFault({ state, trace }: RunStores, command: string):
   }
 }
 
-export function tellFault({ view }: RunStores, command: string, { text, bad }: FaultResult): void {
-  const shown =
-    bad || command.startsWith('heal') || CONTAINER_ID.test(command) || shownNames(command) !== command
-      ? shownNames(text)
-      : `${text} (fault ${command})`;
-  view.getState().set({ said: text, toast: { text: shown, bad } });
+export function tellFault({ view }: RunStores, command: string, { text, bad, lasts }: FaultResult): void {
+  const showsCommand = !bad && !command.startsWith('heal') && isReadable(command);
+  const shown = showsCommand ? `${text} (fault ${command})` : shownNames(text);
+  view.getState().set({ said: text, toast: lasts && useHasChips.getState() ? undefined : { text: shown, bad } });
 }
 
 /** Resolves when the records of an instant have arrived, which contain the fault's result. */
@@ -47,7 +53,7 @@ function faultNews(trace: TraceStore, at: Micros): Promise<string> {
       const { model, status } = trace.getState().live;
       // The records of an instant are complete after LOOKAHEAD, or when the run is paused.
       if (status.now <= (status.running ? at + LOOKAHEAD : at)) return false;
-      resolve(newsAt(model.history, model.world, at));
+      resolve(newsAt(model.history, model.world, at, currentVeil() === 'exercise'));
       return true;
     };
     if (look()) return;

@@ -4,11 +4,11 @@ import { str } from '../../cli/kubectl/object.ts';
 import { LAPTOP_CONFIG } from '../../cli/terminal/home.ts';
 import type { ShellPlace } from '../../cli/terminal/messages.ts';
 import { samplesFor } from '../../cli/terminal/samples/index.ts';
-import { faults } from '../../sim/faults/index.ts';
 import type { World } from '../../observe/model/world.ts';
 import { visibleFiles } from '../session/laptop-files.ts';
 import type { Run } from '../session/run.ts';
 import { initialVersion } from '../session/use-release.ts';
+import { faultCandidates } from './complete-fault.ts';
 import { helmCandidates } from './complete-helm.ts';
 import { kubectlCandidates, names, namespaceOf } from './complete-kubectl.ts';
 import { LAPTOP_HOME, paths, type Laptop } from './complete-paths.ts';
@@ -34,7 +34,6 @@ const COMMANDS = [
   'visit',
   'xdg-open',
 ];
-const FAULTS = [...faults.map(({ name }) => name), 'heal'];
 
 /** Completes from the page's data and the machine's disk, without a request, so it also works while the run is paused. */
 export async function completeAtPrompt(run: Run, place: ShellPlace = LAPTOP_HOME, before: string): Promise<Completion> {
@@ -88,7 +87,7 @@ function candidates(words: readonly string[], word: string, world: World, laptop
     case 'cd':
       return paths(laptop, word).filter((path) => path.endsWith('/'));
     case 'fault':
-      return rest.length === 1 ? FAULTS : [...world.machines.keys()];
+      return faultCandidates(rest, world);
     case 'visit':
       return visit(rest, world);
     case 'open':
