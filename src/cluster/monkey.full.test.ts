@@ -12,7 +12,7 @@ const wait = (seconds: number) => run.cluster.runFor(seconds * SECOND);
 const spans = () => run.model.history.faults.items;
 const active = () => [...run.model.world.faults.keys()];
 const lastMonkey = () => must(spans().findLast(({ fault }) => fault === 'monkey'));
-const summary = () => summarizeMonkey(run.model.history, lastMonkey());
+const summary = () => summarizeMonkey(run.model, lastMonkey());
 
 async function fault(command: string, seconds = 0.01) {
   run.cluster.fault(command);
@@ -99,9 +99,11 @@ test('its summary blames only the faults that visitors noticed', async () => {
   };
   await run.type('visit http://10.0.0.21:30080/ every 200ms', 'sleep 2');
   expect(await verdicts('deploy/idle only partition')).toEqual(['unnoticed']);
+  // The requests show which fault hit them, so a harmless second fault leaves no doubt.
+  await fault('latency 1ms deploy/idle for 9s');
   expect(await verdicts('deploy/web only http-error')).toEqual(['noticed']);
   expect(summary().headline).toBe('Visitors noticed 1 of 1 fault.');
-  expect(summary().rounds[0]?.evidence).toMatch(/^\d+ of 45 requests failed\. First: http:\S+, 50[03] after/);
+  expect(summary().rounds[0]?.evidence).toMatch(/^\d+ of 45 requests failed\. For example, http:\S+ got 50[03] after/);
 
   await monkey('deploy/idle only partition every 9s for 9s', 2);
   await fault('http-error 503 100% svc/web for 3s', 20);

@@ -1,8 +1,10 @@
 // Which of a chaos monkey's faults the visitors noticed.
 import { outcomeOf, SLOW_AFTER } from '../../api/visitors.ts';
+import { impactOnVisit } from '../../observe/diagnosis/fault-impact.ts';
 import type { History, VisitRecord } from '../../observe/model/history.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
 import { allVisits } from '../../observe/model/visits.ts';
+import type { Observed } from '../../observe/model/writes.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
@@ -22,9 +24,12 @@ export interface MonkeySummary {
 
 /** How far back to look for trouble that began before a fault. */
 const BASELINE: Micros = 10 * SECOND;
+/** Tracing a request through its packets is expensive. */
+const MAX_TRACED = 10;
 
 /** A fault's round lasts until the next fault, so it includes the recovery. */
-export function summarizeMonkey(history: History, monkey: FaultSpan): MonkeySummary {
+export function summarizeMonkey(run: Observed, monkey: FaultSpan): MonkeySummary {
+  const { history } = run;
   const faults = history.faults.items.filter(({ id }) => monkeyOf(id) === monkey.id);
   const visits = allVisits(history);
   const rounds = faults.map((fault, i) => {
@@ -33,7 +38,7 @@ export function summarizeMonkey(history: History, monkey: FaultSpan): MonkeySumm
     const until = faults[i + 1]?.at ?? monkey.until ?? Infinity;
     const before = visits.filter((visit) => isWithin(visit, from, fault.at));
     const during = visits.filter((visit) => isWithin(visit, fault.at, until));
-    return { fault, ...judge(history, fault, until, before, during) };
+    return { fault, ...judge(run, fault, until, before, during) };
   });
   return { headline: headlineOf(rounds), rounds };
 }
@@ -45,13 +50,13 @@ function isWithin({ at, took }: VisitRecord, from: Micros, until: Micros): boole
 }
 
 function judge(
-  history: History,
+  run: Observed,
   fault: FaultSpan,
   until: Micros,
   before: readonly VisitRecord[],
   during: readonly VisitRecord[],
 ): Omit<MonkeyRound, 'fault'> {
-  const { dropped, items } = history.answers;
+  const { dropped, items } = run.history.answers;
   if (dropped > 0 && fault.at - BASELINE < (items[0]?.at ?? 0))
     return { verdict: 'forgotten', evidence: 'Its requests are no longer in the history.' };
   if (during.length === 0) return { verdict: 'unvisited', evidence: 'Nobody was visiting.' };
@@ -63,9 +68,16 @@ function judge(
   const fresh = bad.filter((visit) => !earlier.has(symptom(visit)));
   if (fresh.length === 0)
     return { verdict: 'unclear', evidence: `${tally(bad, during)}, but that began before this fault.` };
-  if (hasRival(history, fault, until))
-    return { verdict: 'unclear', evidence: `${tally(fresh, during)}, but your own fault or change may be the cause.` };
-  return { verdict: 'noticed', evidence: `${tally(fresh, during)}. ${example(fresh)}` };
+  const sample = fresh.filter((_, i) => i % Math.ceil(fresh.length / MAX_TRACED) === 0);
+  const culprits = sample.map((visit) => impactOnVisit(run, visit)?.fault.id);
+  const traced = sample[culprits.indexOf(fault.id)];
+  // A kill, a failed probe or a fault on a machine leaves no record on a request, so only the timing points to it.
+  const witness = traced ?? (hasRival(run.history, fault, until) ? undefined : sample[culprits.indexOf(undefined)]);
+  if (witness === undefined)
+    return { verdict: 'unclear', evidence: `${tally(fresh, during)}, but another fault or a command may be the cause.` };
+  const { url, status, error, took } = witness;
+  const example = `${url} got ${status ?? error ?? 'a connection'} after ${span(took)}`;
+  return { verdict: 'noticed', evidence: `${tally(fresh, during)}. For example, ${example}.` };
 }
 
 /** Whether the user broke or changed something that overlaps the round. */
@@ -86,13 +98,6 @@ function tally(bad: readonly VisitRecord[], all: readonly VisitRecord[]): string
   const wereSlow = slow === 1 ? 'was slow' : 'were slow';
   if (failed === 0) return `${slow} ${total} ${wereSlow}`;
   return `${failed} ${total} failed${slow === 0 ? '' : ` and ${slow} ${wereSlow}`}`;
-}
-
-function example(bad: readonly VisitRecord[]): string {
-  const visit = bad.find((one) => outcomeOf(one) === 'failed') ?? bad[0];
-  if (visit === undefined) return '';
-  const { url, status, error, took } = visit;
-  return `First: ${url}, ${status ?? error ?? 'connected'} after ${span(took)}.`;
 }
 
 function headlineOf(rounds: readonly MonkeyRound[]): string {

@@ -27,7 +27,7 @@ export function SummaryCard({ monkey, close }: { readonly monkey: FaultSpan; rea
   const settledAt = (monkey.until ?? 0) + MAX_TIMEOUT * MILLISECOND;
   const second = useTrace(({ live }) => Math.floor(Math.min(live.status.now, settledAt) / SECOND));
   // eslint-disable-next-line react-hooks/exhaustive-deps -- `second` tells that the history has grown
-  const summary = useMemo(() => summarizeMonkey(trace.getState().live.model.history, monkey), [trace, monkey, second]);
+  const summary = useMemo(() => summarizeMonkey(trace.getState().live.model, monkey), [trace, monkey, second]);
   const rounds = summary.rounds.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
   return (
     <Notices>

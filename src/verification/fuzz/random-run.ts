@@ -26,6 +26,7 @@ export interface RunReport {
   readonly virtualSeconds: number;
   readonly events: number;
   readonly faults: number;
+  readonly faultHits: number;
   readonly acknowledgedWrites: number;
   readonly elections: number;
   readonly podsStarted: number;
@@ -109,6 +110,7 @@ export async function runPlan(plan: RandomPlan, table: ProgramTable = programs):
     virtualSeconds: Math.round(cluster.now / SECOND),
     events: cluster.kernel.events,
     faults: view.faults,
+    faultHits: watch.faultHits,
     acknowledgedWrites: view.acknowledgedWrites,
     elections: view.elections,
     podsStarted: view.podsStarted,

@@ -23,6 +23,8 @@ export class RunWatch {
   readonly #machines = new Map<string, boolean>();
   /** Number of deletions by the garbage collector. */
   collected = 0;
+  /** Number of packets that faults on Pods delayed, dropped or answered. */
+  faultHits = 0;
   /** Recent write requests of the controller managers, including those without effect. */
   readonly #requests: { readonly at: Micros; readonly text: string }[] = [];
   readonly #managers = new Set<string>();
@@ -34,6 +36,7 @@ export class RunWatch {
       if (event.kind === 'cause' && isCollection(event.action)) this.collected++;
       if (event.kind === 'process' && event.state === 'started' && event.program === 'kube-controller-manager')
         this.#managers.add(event.process);
+      if (event.kind === 'fault-hit') this.faultHits++;
       if (event.kind === 'packet') this.#packet(event);
       if (event.kind === 'note' && event.note.type === 'lease' && event.note.state === 'acquired')
         this.#acquired.set(event.note.lease, event.at);
