@@ -66,6 +66,11 @@ describe('createCluster', () => {
     expect(await short.type('kubectl get nodes')).toContain('v1.36.3');
     expect(await cluster.type('kubectl get nodes')).toContain('v1.35.0');
     await short.type('kubectl delete pod x');
+    await short.fault('latency 1s deploy/coredns -n kube-system for 2s');
+    await short.fault('resize latency 2s');
+    await short.fault('monkey deploy/coredns -n kube-system every 5s only loss');
+    await short.runFor('2s');
+    await expect(short.fault('heal 1')).rejects.toThrow(/no active fault "1"; active: 2 \(monkey .*, 2\.1 \(loss /);
     const saved = await short.save();
     await short.stop();
     expect(await replay(saved)).toMatchObject({ same: true, verdict: 'exact' });

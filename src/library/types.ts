@@ -51,7 +51,10 @@ export interface Cluster {
   type(line: string, options?: TimeoutOptions): Promise<string>;
   /** Writes a file on the laptop, such as a manifest for `kubectl apply -f`. */
   writeFile(path: string, text: string): Promise<void>;
-  /** Injects or heals a fault: `power-off worker-2`, `heal all`. Rejects an invalid command. */
+  /**
+   * Injects, resizes or heals a fault: `power-off worker-2`, `latency 3s deploy/shop -> svc/payments for 30s`, `resize latency 1s`,
+   * `monkey every 30s`, `heal all`. Rejects an invalid command.
+   */
   fault(command: string): Promise<void>;
   /** Lets virtual time pass as fast as possible. */
   runFor(duration: Duration): Promise<void>;

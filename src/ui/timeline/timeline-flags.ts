@@ -2,9 +2,10 @@ import { labelOf } from '../../observe/notices/index.ts';
 import type { Notice } from '../../observe/notices/notice.ts';
 import { sentenceOf } from '../../sim/action.ts';
 import type { Micros } from '../../sim/env.ts';
+import { monkeyOf } from '../../sim/faults/monkey-id.ts';
 import type { Command } from '../../observe/model/commands.ts';
 import type { History } from '../../observe/model/history.ts';
-import { shortText } from './timeline-lanes.ts';
+import { faultLabel } from './timeline-lanes.ts';
 
 /** A moment that the timeline marks. */
 export interface Flag {
@@ -39,15 +40,15 @@ const programOf = ({ subject }: Notice): string | undefined =>
   subject.kind === 'component' ? subject.program : undefined;
 
 function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
-  return faults.items.flatMap(({ at, until, healed, command, targets, text }): Flag[] => [
-    {
-      at,
-      kind: 'fault',
-      text: shortText(command.split(/\s/)[0] ?? '', command, targets, text),
-      program: /\/([\w-]+)/.exec(command)?.[1],
-    },
-    ...(healed === undefined || until === undefined ? [] : [{ at: until, kind: 'command', text: 'healed' } as const]),
-  ]);
+  return faults.items.flatMap((span): Flag[] => {
+    const { id, at, until, healed, resized, command, scope } = span;
+    const program = scope === undefined && span.fault !== 'monkey' ? /\/([\w-]+)/.exec(command)?.[1] : undefined;
+    // A monkey's first fault comes at the same instant, and is the one that gets the room.
+    const injected: Flag = { at, kind: span.fault === 'monkey' ? 'command' : 'fault', text: faultLabel(span), program };
+    // A monkey heals each of its faults, so those flags would only take room from the next fault.
+    if (healed === undefined || until === undefined || resized || monkeyOf(id) !== undefined) return [injected];
+    return [injected, { at: until, kind: 'command', text: span.fault === 'monkey' ? 'monkey stopped' : 'healed' }];
+  });
 }
 
 /** Commands that only read get no flag. */

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { createHistory } from '../../observe/model/history.ts';
+import { flagsOf } from './timeline-flags.ts';
 import { shortText } from './timeline-lanes.ts';
 
 const CONTAINER = `cp-1/${'8b'.repeat(32)}`;
@@ -16,4 +18,27 @@ it.each([
 it('labels a fault that names a process only by its ID with the fault’s description', () => {
   const shim = `${CONTAINER}.shim`;
   expect(shortText('kill', `kill ${shim}`, [shim], 'shim on cp-1 is killed')).toBe('shim on cp-1 is killed');
+});
+
+it('flags a resize and each fault of a monkey, but not their heals', () => {
+  const history = createHistory();
+  const target = { kind: 'Deployment', namespace: 'default', name: 'etcd' } as const;
+  const ended = { command: 'latency 1s deploy/etcd', text: '', targets: [], healed: '' };
+  const latency = { ...ended, fault: 'latency', scope: { target } };
+  history.faults.items.push(
+    { ...latency, id: '1', size: '1s', at: 1, until: 2, resized: true },
+    { ...latency, id: '1', size: '2s', at: 2, until: 3 },
+    { ...ended, id: '2', fault: 'monkey', at: 4, until: 6 },
+    { ...latency, id: '2.1', size: '3s', at: 4, until: 5 },
+  );
+  const flags = flagsOf(history);
+  expect(flags.map(({ text }) => text)).toEqual([
+    'latency 1s etcd',
+    'latency 2s etcd',
+    'healed',
+    'chaos monkey',
+    'monkey stopped',
+    'latency 3s etcd',
+  ]);
+  expect(flags.filter(({ program }) => program !== undefined)).toEqual([]);
 });

@@ -1,5 +1,7 @@
 import type { Micros } from '../../sim/env.ts';
 import { addVisits, WRITE_BUCKET, type History, type VisitCount } from '../../observe/model/history.ts';
+import type { FaultSpan } from '../../observe/model/spans.ts';
+import { scopeName } from '../../sim/faults/pod-target.ts';
 import type { PhaseLane } from '../stores/phase-lane.ts';
 import type { PodShape } from '../../observe/model/pods.ts';
 import { CONTAINER_ID, shownNames } from '../../observe/model/shown-names.ts';
@@ -44,7 +46,7 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
     faults: history.faults.items.map((span) => {
       const until = span.until ?? now;
       const verb = span.command.split(/\s/)[0] ?? '';
-      const text = shortText(verb, span.command, span.targets, span.text);
+      const text = faultLabel(span);
       return { id: span.id, at: span.at, until, verb, text, roomy: ((until - span.at) / end) * 180 > text.length };
     }),
     elections: history.elections.items.map((span) => {
@@ -63,6 +65,13 @@ export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
     writes: writeBars(history, end),
     visits: visitBars(history, end),
   };
+}
+
+/** `latency 3s shop → payments`, `worker-1 off` */
+export function faultLabel({ fault = '', scope, size, command, targets, text }: FaultSpan): string {
+  if (fault === 'monkey') return 'chaos monkey';
+  if (scope !== undefined) return [fault, size, scopeName(scope)].filter(Boolean).join(' ');
+  return shortText(command.split(/\s/)[0] ?? '', command, targets, text);
 }
 
 /** `text`: the fault's own description. */

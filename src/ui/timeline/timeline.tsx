@@ -110,12 +110,12 @@ export const Lanes = memo(function Lanes({ end }: { readonly end: number; readon
           return (
             <span
               key={`${span.id} ${span.at}`}
-              className={css.fault}
+              className={span.verb === 'monkey' ? css.monkey : css.fault}
               title={span.text}
               style={{ left: percent(span.at, end), width: percent(span.until - span.at, end) }}
             >
               {kind !== undefined && <Icon name={kind.icon} />}
-              {span.roomy && <span className={css.text}>{span.text}</span>}
+              {span.roomy && span.verb !== 'monkey' && <span className={css.text}>{span.text}</span>}
             </span>
           );
         })}

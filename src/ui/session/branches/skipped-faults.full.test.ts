@@ -6,6 +6,9 @@ import { SECOND } from '../../../sim/env.ts';
 import type { Input } from '../../../sim/session.ts';
 import { skippedFaults } from './skipped-faults.ts';
 
+/** A resize and the monkey's own faults use no number. */
+const LATER = ['monkey control-plane only duplicate', 'loss 1% worker-1 for 1m', 'resize 5 2%'];
+
 function observed(inputs: readonly Input[]) {
   const observer = new RunObserver();
   const topology = { controlPlanes: 1, workers: 1, cloud: true };
@@ -20,7 +23,7 @@ test('a branch without a machine names the fault that it had to skip', async () 
   expect(await cluster.type('cloud machine create')).toContain('worker-2');
   const creation = [...cluster.kernel.inputs.keys()];
   await cluster.runUntilTime(60 * SECOND);
-  for (const fault of ['latency 5ms cp-1', 'heal 1', 'power-off worker-2', 'pause worker-1']) {
+  for (const fault of ['latency 5ms cp-1', 'heal 1', 'power-off worker-2', 'pause worker-1', ...LATER]) {
     cluster.fault(fault);
     await cluster.runFor(SECOND);
   }
