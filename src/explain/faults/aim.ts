@@ -2,8 +2,8 @@ import { targetName, type Target } from '../../observe/model/target.ts';
 import { livingProcessesOf, podPart } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { Micros } from '../../sim/env.ts';
-import { directoryOf } from '../../observe/selectors/directory.ts';
-import { commandOn, parseFault, UsageError } from '../../sim/faults/index.ts';
+import { directoryOf, namedBy } from '../../observe/selectors/directory.ts';
+import { acceptedBy, commandOn, parseFault, UsageError } from '../../sim/faults/index.ts';
 import type {
   OfferedFault,
   ParsedFault,
@@ -11,6 +11,8 @@ import type {
   SceneProcess,
   Target as PhysicalTarget,
 } from '../../sim/faults/index.ts';
+import { scopeName, scopeWords } from '../../sim/faults/pod-target.ts';
+import { leakRate } from './leak.ts';
 
 /** The effect of a fault on a target: the command and its meaning, or the reason why it is impossible. */
 export type Aim =
@@ -18,10 +20,31 @@ export type Aim =
   | { readonly command?: undefined; readonly reason: string };
 
 export function aimAt(world: World, { described }: { readonly described: OfferedFault }, target: Target): Aim {
-  const physical = physicalTarget(world, target);
-  if (physical === undefined)
-    return { reason: `${described.label} needs a running target, and ${targetName(target)} is not running.` };
-  return aimWith(world, (scene) => commandOn(described, physical, scene));
+  const { name, label, onMap } = described;
+  if (target.kind === 'pod' && !onMap.on.includes('pods') && !onMap.on.includes('process')) {
+    const instead = onMap.on.includes('machine') && target.host !== '' ? ` Drop it on ${target.host} instead.` : '';
+    return { reason: `${label} needs ${acceptedBy(described)}, not a Pod.${instead}` };
+  }
+  return aimWith(world, (scene) => {
+    const physical = physicalTarget(world, described, target);
+    const command = commandOn(described, physical, scene);
+    if (name !== 'memory-leak' || physical.kind !== 'scope') return command;
+    return `${name} ${leakRate(world, scene, physical.scope.target)} ${scopeWords(physical.scope)}`;
+  });
+}
+
+/** `Service payments`, `shop → payments`, `worker-1` */
+export function victimName(target: Target): string {
+  const scope = target.kind === 'object' ? scopeOf(target) : undefined;
+  if (scope === undefined) return targetName(target);
+  return scope.caller === undefined ? `${scope.target.kind} ${scope.target.name}` : scopeName(scope);
+}
+
+function scopeOf({ key, caller: callerKey }: Extract<Target, { kind: 'object' }>) {
+  const target = namedBy(key);
+  if (target === undefined || callerKey === undefined) return target && { target, caller: undefined };
+  const caller = namedBy(callerKey);
+  return caller && { target, caller };
 }
 
 export function aimWith(world: World, commandIn: (scene: Scene) => string): Aim {
@@ -35,23 +58,31 @@ export function aimWith(world: World, commandIn: (scene: Scene) => string): Aim 
   }
 }
 
-/** Faults affect machines, processes and links. A component stands for its process, a pod for its first running container. */
-function physicalTarget(world: World, target: Target): PhysicalTarget | undefined {
-  switch (target.kind) {
-    case 'machine':
-    case 'link':
-      return target;
-    case 'component':
-      return { kind: 'process', host: target.host, name: target.program };
-    case 'pod': {
-      if (target.process) return { kind: 'process', host: target.host, name: target.process.name };
-      const sandbox = world.sandboxes.get(target.uid);
-      const running = [...(sandbox?.containers.values() ?? [])].find((container) => container.state === 'running');
-      return sandbox && running && { kind: 'process', host: sandbox.node, name: running.id };
-    }
-    default:
-      return undefined;
-  }
+/** Throws a UsageError if the kernel has nothing that corresponds to the target. */
+function physicalTarget(world: World, fault: OfferedFault, target: Target): PhysicalTarget {
+  if (target.kind === 'machine' || target.kind === 'link') return target;
+  if (target.kind === 'component') return { kind: 'process', host: target.host, name: target.program };
+  if (target.kind === 'pod') return podTarget(world, fault, target);
+  const scope = target.kind === 'object' ? scopeOf(target) : undefined;
+  if (scope === undefined) throw new UsageError(`${fault.label} needs ${acceptedBy(fault)}.`);
+  return { kind: 'scope', scope: { target: scope.target, ...(scope.caller && { caller: scope.caller }) } };
+}
+
+function podTarget(
+  world: World,
+  { label, onMap }: OfferedFault,
+  pod: Extract<Target, { kind: 'pod' }>,
+): PhysicalTarget {
+  const actsOnProcess = onMap.on.includes('process');
+  if (pod.process && actsOnProcess) return { kind: 'process', host: pod.host, name: pod.process.name };
+  const entry = directoryOf(world).pod(pod.uid);
+  if (entry !== undefined) return { kind: 'scope', scope: { target: entry } };
+  // A Pod that the API doesn't list has no name for a command, but its container may still be running.
+  if (!actsOnProcess) throw new UsageError(`${label} needs a Pod that the API server lists.`);
+  const sandbox = world.sandboxes.get(pod.uid);
+  const running = [...(sandbox?.containers.values() ?? [])].find((container) => container.state === 'running');
+  if (sandbox && running) return { kind: 'process', host: sandbox.node, name: running.id };
+  throw new UsageError(`${label} needs a running target, and ${targetName(pod)} is not running.`);
 }
 
 let cached: { readonly world: World; readonly now: Micros; readonly scene: Scene } | undefined;

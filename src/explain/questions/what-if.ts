@@ -14,6 +14,7 @@ function killOf({ world }: Facts, { target }: Subject) {
   if (
     fault === undefined ||
     target.kind === 'link' ||
+    target.kind === 'object' ||
     ('host' in target && world.machines.get(target.host)?.state === 'off')
   )
     return undefined;

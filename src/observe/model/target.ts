@@ -14,7 +14,13 @@ export type Target =
     }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
   /** Without a uid: the object that has this key at the shown moment, or had it last. */
-  | { readonly kind: 'object'; readonly key: string; readonly uid?: string }
+  | {
+      readonly kind: 'object';
+      readonly key: string;
+      readonly uid?: string;
+      /** The key of a workload or Pod. The target is then only the arrow from that caller to this object. */
+      readonly caller?: string;
+    }
   /** A visit, by its cause, or a connection. */
   | { readonly kind: 'request'; readonly id: string }
   /** A typed line or a client's change, by its cause. */

@@ -1,6 +1,6 @@
-import { Directory, entryOf, type DirectoryEntry, type DirectoryKind } from '../../sim/directory.ts';
+import { Directory, entryOf, type DirectoryEntry, type DirectoryKind, type NamedObject } from '../../sim/directory.ts';
 import type { Store } from '../store/store.ts';
-import { kindPrefix, objectOf, PREFIX, type Stored } from '../store/stored.ts';
+import { kindPrefix, objectOf, partsOfKey, PREFIX, type Stored } from '../store/stored.ts';
 
 const KINDS = new Map<string, DirectoryKind>([
   [PREFIX.pods, 'Pod'],
@@ -25,6 +25,13 @@ export function directoryOf(store: Store): Directory {
   const directory = new Directory([...store.objects.values()].flatMap((stored) => entryFor(stored) ?? []));
   directories.set(store, { version, directory });
   return directory;
+}
+
+/** The Pod, workload or Service that an etcd key names. */
+export function namedBy(key: string): NamedObject | undefined {
+  const kind = KINDS.get(kindPrefix(key));
+  const { namespace = '', name } = partsOfKey(key);
+  return kind && { kind, namespace, name };
 }
 
 function entryFor(stored: Stored): DirectoryEntry | undefined {

@@ -13,9 +13,9 @@ const KINDS: Readonly<Record<TargetKind, readonly string[]>> = {
   call: ['an arrow'],
 };
 
-/** `a machine, a component or a pod`. */
-export function acceptedBy({ onMap }: OfferedFault): string {
-  const kinds = onMap.on.flatMap((kind) => KINDS[kind]);
+/** `a machine, a component or a Pod`. `hidden`: the kinds that the current view doesn't draw. */
+export function acceptedBy({ onMap }: OfferedFault, hidden: readonly TargetKind[] = []): string {
+  const kinds = onMap.on.flatMap((kind) => (hidden.includes(kind) ? [] : KINDS[kind]));
   return [kinds.slice(0, -1).join(', '), ...kinds.slice(-1)].filter((part) => part !== '').join(' or ');
 }
 

@@ -1,6 +1,8 @@
 import { Fragment, memo, type KeyboardEvent, type ReactNode } from 'react';
 import { SECOND } from '../../sim/env.ts';
 import { scaleCommand } from '../selectors/command-lines.ts';
+import { marksOnObject } from '../selectors/fault-marks.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { densityOf, NO_NODE, tileHeight } from './arrangement.ts';
 import type { CallNote } from './calls.ts';
 import { Demands, useDetails } from './details.tsx';
@@ -11,7 +13,8 @@ import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
-import { objectAt, tint, useChoose } from './choose.ts';
+import { objectAt, tint, useChoose, useDropTarget } from './choose.ts';
+import { FaultBadges } from './fault-badges.tsx';
 import { PodCell } from './pod-cell.tsx';
 import css from './rows.module.css';
 import { groupBy } from '../../lib/group-by.ts';
@@ -139,7 +142,8 @@ function moveAmongPods(event: KeyboardEvent<HTMLElement>): void {
 
 function Head({ row, image }: { readonly row: Row; readonly image: string | undefined }): ReactNode {
   const { kind, name, namespace, state, bad, wanted, schedule } = row;
-  const choose = useChoose(objectAt(row.key));
+  const choose = { ...useChoose(objectAt(row.key)), ...useDropTarget(objectAt(row.key)) };
+  const marks = marksOnObject(useFaultMarks(), row.key);
   return (
     <div className={css.head} data-usual={(kind === 'Deployment' && namespace === 'default') || undefined}>
       <button {...choose} disabled={row.key === undefined} className={css.owner} title={image}>
@@ -154,6 +158,7 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
           </span>
         </small>{' '}
         <b translate="no">{name}</b>
+        <FaultBadges marks={marks} />
       </button>
       {wanted !== undefined && <Scaler row={row} wanted={wanted} />}
     </div>
@@ -250,16 +255,24 @@ function NoteLabel({ note }: { readonly note: Note }): ReactNode {
 
 const RESULTS = { open: '', refused: ': refused', lost: ': no response', barred: ': blocked by a policy' } as const;
 
-function CallLabel({ name, connection, result }: CallNote): ReactNode {
+function CallLabel({ name, target, connection, result, faults }: CallNote): ReactNode {
   const told = useVeil() === 'exercise' && result === 'barred' ? 'lost' : result;
   return (
     <button
       {...useChoose({ kind: 'request', id: connection })}
+      {...useDropTarget(target)}
       data-call={result}
       data-bad={result !== 'open' || undefined}
+      aria-description={faults || undefined}
     >
       calls <b translate="no">{name}</b>
       {RESULTS[told]}
+      {faults !== '' && (
+        <span className={css.faults} data-bad data-fault-mark>
+          {' '}
+          ({faults})
+        </span>
+      )}
     </button>
   );
 }

@@ -10,10 +10,12 @@ import { arrangeLarge } from './large-arrangement.ts';
 import { arrange, CALLS_MARGIN, MIN_GRID_WIDTH, SHRINK, stacked } from './arrangement.ts';
 import { callNote, callsOf, rowsApart } from './calls.ts';
 import { columnsOf } from './columns.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useOutageNow, useSlowTick, useWorld } from '../session/use-world.ts';
 import { Consequence } from '../machines/consequence.tsx';
 import { startPodDrag } from '../palette/pod-drag.ts';
+import { useAimKeys } from './aim-keys.ts';
 import { AppRow } from './app-row.tsx';
 import css from './apps.module.css';
 import { Cards } from './cards.tsx';
@@ -31,6 +33,7 @@ export function AppsView(): ReactNode {
   const lookup = useFailedLookup();
   const apps = useApps(lookup !== undefined);
   const belief = useView((view) => view.belief);
+  useAimKeys(pane);
   return (
     <main
       ref={pane}
@@ -67,6 +70,7 @@ function Grid({
   const size = useSize(scroller);
   const isStacked = size.width < MIN_GRID_WIDTH;
   const details = useDetails();
+  const marks = useFaultMarks();
   const world = useWorld('traffic');
   const machines = useRunState((state) => state.machines);
   const tick = useSlowTick(3);
@@ -163,7 +167,7 @@ function Grid({
             place={`${i + 2} / ${lanes.length + 1} / auto / -1`}
             order={i * 2 + 2}
             columns={hosts}
-            calls={calls.filter(({ from }) => from === row).map(callNote)}
+            calls={calls.filter(({ from }) => from === row).map((call) => callNote(call, marks))}
             height={rowHeight}
             width={machineWidth}
             compact={compact}

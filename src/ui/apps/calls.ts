@@ -2,13 +2,15 @@ import { Internet, outcomeOf, SLOW_AFTER } from '../../api/visitors.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { History } from '../../observe/model/history.ts';
+import type { Target } from '../../observe/model/target.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { hostOf, type Dial, type World } from '../../observe/model/world.ts';
 import { routingOf } from '../../observe/diagnosis/request.ts';
 import { ROUTES } from '../../observe/selectors/gateways.ts';
+import { marksOnCall, markWords, type FaultMark } from '../selectors/fault-marks.ts';
 import { hasRush } from '../stores/rush.ts';
 import type { Apps } from './apps.ts';
-import { podsOfRow, type Row } from './model.ts';
+import { podsOfRow, type AppPod, type Row } from './model.ts';
 
 /** One application calls another one. */
 export interface Call {
@@ -19,6 +21,11 @@ export interface Call {
   /** The id of the row that gets it, and the name by which the caller knows it. */
   readonly row: string;
   readonly name: string;
+  /** What a fault that is dropped on its arrow hits. */
+  readonly target: Target;
+  /** The uids of the Pods at its two ends. */
+  readonly callers: readonly string[];
+  readonly callees: readonly string[];
   /** The newest attempt. */
   readonly dial: Dial;
 }
@@ -37,23 +44,36 @@ export function callsOf(world: World, apps: Apps, failedLookup?: Dial): Call[] {
   return [...calls.values()].sort((a, b) => apps.rows.indexOf(a.from) - apps.rows.indexOf(b.from));
 }
 
+/** A row of Pods without an owner has no object, so the Pod stands for it. */
+const keyOf = (end: { readonly row: Row; readonly pod: AppPod } | undefined): string =>
+  end?.row.key ?? end?.pod.key ?? '';
+
+const uidsOf = (row: Row | undefined): string[] => (row === undefined ? [] : podsOfRow(row).map(({ uid }) => uid));
+
 function callReader({ rows, services }: Apps): (dial: Dial) => Call | undefined {
   const pods = rows.flatMap((row) => podsOfRow(row).map((pod) => ({ row, pod })));
   const byRevision = new Map(pods.map((one) => [one.pod.revision, one]));
-  const byUid = new Map(pods.map(({ pod, row }) => [pod.uid, row]));
+  const byUid = new Map(pods.map((one) => [one.pod.uid, one]));
   const byAddress = new Map(services.map((service) => [service.clusterIp, service]));
   return (dial) => {
     const caller = byRevision.get(dial.revision);
     const service = byAddress.get(dial.dialled.replace(/:\d+$/, ''));
     const callee = byUid.get(dial.callee ?? '');
-    const [to, row] = service === undefined ? [callee?.id, callee?.id] : [service.id, service.row];
+    const [to, row] = service === undefined ? [callee?.row.id, callee?.row.id] : [service.id, service.row];
     if (caller === undefined || to === undefined || row === undefined || dial.callee === dial.caller) return undefined;
     return {
       id: `call ${caller.row.id} ${to}`,
       from: caller.row,
       to,
       row,
-      name: service?.name ?? callee?.name ?? '',
+      name: service?.name ?? callee?.row.name ?? '',
+      target: {
+        kind: 'object',
+        key: service?.key ?? keyOf(callee),
+        caller: keyOf(byUid.get(dial.caller ?? '') ?? caller),
+      },
+      callers: uidsOf(caller.row),
+      callees: service === undefined ? uidsOf(callee?.row) : [...service.endpoints],
       dial,
     };
   };
@@ -66,11 +86,19 @@ export function rowsApart({ rows }: Apps, { from, row }: Call): number | undefin
 }
 
 /** A call as the caller's row says it. */
-export interface CallNote extends Pick<Dial, 'connection' | 'result'> {
-  readonly name: string;
-}
+export type CallNote = Pick<Dial, 'connection' | 'result'> &
+  Pick<Call, 'name' | 'target'> & { readonly faults: string };
 
-export const callNote = ({ name, dial: { connection, result } }: Call): CallNote => ({ name, connection, result });
+export function callNote(call: Call, marks: readonly FaultMark[]): CallNote {
+  const { name, target, dial } = call;
+  return {
+    name,
+    target,
+    connection: dial.connection,
+    result: dial.result,
+    faults: markWords(marksOnCall(marks, call)),
+  };
+}
 
 /** The id of the wall at which a barred call ends. */
 export function wallOf({ from, row, dial }: Call): string | undefined {
@@ -106,8 +134,16 @@ export function travelsOf(world: World, history: History, apps: Apps, since: Mic
     if (call === undefined) return [];
     const { connection: id, at, result, callee } = dial;
     const way = call.to === call.row ? [] : [call.to];
-    return { id, at, way, call, pod: result === 'barred' ? undefined : callee, failed: result !== 'open' };
+    // An open connection proves nothing: the kernel accepts it even for a paused Pod.
+    const isWaiting = isForUnservedVisit(history, dial);
+    return { id, at, way, call, pod: result === 'barred' ? undefined : callee, failed: result !== 'open', isWaiting };
   });
+}
+
+function isForUnservedVisit({ causes, answers }: History, { cause = '' }: Dial): boolean {
+  if (causes.get(cause)?.action.by !== 'visitor') return false;
+  const answer = answers.items.findLast((one) => one.cause === cause);
+  return answer === undefined || outcomeOf(answer) !== 'served';
 }
 
 /** Undefined: the visit goes to no shown application, is part of a stream, or its result is still open. */

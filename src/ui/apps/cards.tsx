@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { visitCommand } from '../selectors/command-lines.ts';
+import { marksOnObject } from '../selectors/fault-marks.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
 import type { Lane } from './arrangement.ts';
 import type { Card } from './model.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
@@ -7,7 +9,8 @@ import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from './cards.module.css';
-import { objectAt, useChoose } from './choose.ts';
+import { objectAt, useChoose, useDropTarget } from './choose.ts';
+import { FaultBadges } from './fault-badges.tsx';
 import { Chips, useDetails } from './details.tsx';
 import { ShareLine } from './share.tsx';
 import { VisitorsCard } from './visitors-card.tsx';
@@ -89,6 +92,8 @@ function ObjectCard({ card, invites, isLarge }: CardProps): ReactNode {
   const run = useRun();
   const isExercise = useVeil() === 'exercise';
   const { id, key, kind, title, lines, visits } = card;
+  const service = kind === 'service' ? key : undefined;
+  const marks = marksOnObject(useFaultMarks(), service);
   // The rest is a Service's selector.
   const details = useDetails();
   const over = (isExercise || details || isLarge) && kind === 'service' ? card.over.replace(/ · .*/, '') : card.over;
@@ -99,10 +104,10 @@ function ObjectCard({ card, invites, isLarge }: CardProps): ReactNode {
       className={css.card}
       data-anchor={id}
       data-card={kind}
-      data-broken={isBroken || undefined}
+      data-broken={isBroken || marks.length > 0 || undefined}
       data-stale={card.stale || undefined}
     >
-      <button {...useChoose(objectAt(key))} title={`${title}\n${over}`}>
+      <button {...useChoose(objectAt(key))} {...useDropTarget(objectAt(service))} title={`${title}\n${over}`}>
         <small>{shortLabels(over)}</small> <b translate="no">{title}</b>
         {details && <Chips word="selects" texts={Object.entries(card.selector ?? {}).map((pair) => pair.join('='))} />}
         {lines.map(({ text, plain = text, bad, dot, share }, i) =>
@@ -115,6 +120,7 @@ function ObjectCard({ card, invites, isLarge }: CardProps): ReactNode {
             <ShareLine key={i} name={text} share={share} />
           ),
         )}
+        <FaultBadges marks={marks} />
       </button>
       {invites && (
         <button

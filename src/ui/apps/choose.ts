@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useRun, useView } from '../session/use-run.ts';
 import type { Target } from '../../observe/model/target.ts';
-import { sameTarget } from '../stores/view-store.ts';
+import { sameTarget, targetId } from '../stores/view-store.ts';
 
 interface ButtonProps {
   readonly type: 'button';
@@ -21,6 +21,12 @@ export function useChoose(target: Target | undefined): ButtonProps {
     'data-aimed': isAimed || undefined,
     onClick: () => view.getState().select(target),
   };
+}
+
+/** The properties of an element on which a fault can be dropped. */
+export function useDropTarget(target: Target | undefined) {
+  const isAimed = useView(({ drag }) => sameTarget(drag?.over, target));
+  return { 'data-target': target && targetId(target), 'data-aimed': isAimed || undefined };
 }
 
 export const objectAt = (key: string | undefined): Target | undefined =>

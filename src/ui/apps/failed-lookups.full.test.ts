@@ -20,7 +20,7 @@ it('draws the call to CoreDNS when requests fail for lack of DNS', async () => {
   const machines = [{ name: 'worker-1', ip: '10.0.0.21', role: 'worker' }] as const;
   const apps = appsOf(world, history, machines, { namespaces: {}, believer: undefined, showsDns: true });
   expect(apps.rows.map(({ name }) => name).sort()).toEqual(['coredns', 'shop']);
-  expect(callsOf(world, apps, failedLookup(run.model)).map(callNote)).toMatchObject([
+  expect(callsOf(world, apps, failedLookup(run.model)).map((call) => callNote(call, []))).toMatchObject([
     { name: 'kube-dns', result: 'lost' },
   ]);
   expect(travelsOf(world, history, apps, 0).at(-1)).toMatchObject({ isWaiting: true });

@@ -1,9 +1,13 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import type { Apps } from './apps.ts';
-import type { Call } from './calls.ts';
+import { rowsApart, type Call } from './calls.ts';
 import { podsOfRow } from './model.ts';
 import { along, landing, linkBetween, pathText, type Point } from './paths.ts';
+import { marksOnCall, marksOnObject } from '../selectors/fault-marks.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
+import { useDropTarget } from './choose.ts';
+import { FaultBadges } from './fault-badges.tsx';
 import { useTrace, useView } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
@@ -32,6 +36,12 @@ export function Links({ apps, calls, shape, isStacked, isLarge }: Props): ReactN
   const [ruler, setRuler] = useState<Ruler>();
   const selected = useView((view) => view.selected);
   const belief = useView((view) => view.belief);
+  const marks = useFaultMarks();
+  const hasLine = (call: Call): boolean =>
+    calls.length <= MAX_CALL_LINES ||
+    isOfRow(selected, call) ||
+    call.dial.result === 'barred' ||
+    marksOnCall(marks, call).length > 0;
   const callShape = calls.map(({ id, dial }) => id + dial.result).join();
   useLayoutEffect(() => {
     const grid = svg.current?.parentElement;
@@ -51,18 +61,15 @@ export function Links({ apps, calls, shape, isStacked, isLarge }: Props): ReactN
             {apps.cards.flatMap(({ id, next }) =>
               next.map((to) => {
                 const points = linkOf(ruler, id, to);
+                const isFaulty = marksOnObject(marks, to).length + marksOnObject(marks, id).length > 0;
                 return (
-                  (!isStacked || points.length === 2) && <Arrow key={`${id} ${to}`} points={points} size={ruler.em} />
+                  (!isStacked || points.length === 2) && (
+                    <Arrow key={`${id} ${to}`} points={points} size={ruler.em} isFaulty={isFaulty} />
+                  )
                 );
               }),
             )}
             {!belief && <Streams apps={apps} ruler={ruler} isStacked={isStacked} />}
-            {calls.map(
-              (call, i) =>
-                (calls.length <= MAX_CALL_LINES || isOfRow(selected, call) || call.dial.result === 'barred') && (
-                  <CallLink key={call.id} call={call} ruler={ruler} lane={i % MAX_CALL_LINES} />
-                ),
-            )}
             {!isStacked &&
               endpointLines(apps, ruler, selected).map((points, i) => (
                 <path key={i} className={css.chosen} d={pathText(points)} />
@@ -70,6 +77,21 @@ export function Links({ apps, calls, shape, isStacked, isLarge }: Props): ReactN
           </>
         )}
       </svg>
+      {ruler !== undefined &&
+        // Arrows from one row share their start, where the shorter one must lie on top to be hit at all.
+        calls
+          .map((call, i) => ({ call, lane: i % MAX_CALL_LINES }))
+          .filter(({ call }) => hasLine(call))
+          .sort((a, b) => (rowsApart(apps, b.call) ?? 0) - (rowsApart(apps, a.call) ?? 0))
+          .map(({ call, lane }, i, all) => (
+            <CallLink
+              key={call.id}
+              call={call}
+              ruler={ruler}
+              lane={lane}
+              rank={all.slice(0, i).filter((other) => other.call.to === call.to).length}
+            />
+          ))}
       {ruler !== undefined && !belief && !isStacked && <Requests apps={apps} ruler={ruler} />}
     </>
   );
@@ -101,7 +123,13 @@ function Streams({ apps, ruler, isStacked }: Pick<Props, 'apps' | 'isStacked'> &
   });
 }
 
-function Arrow({ points, size }: { readonly points: readonly Point[]; readonly size: number }): ReactNode {
+interface ArrowProps {
+  readonly points: readonly Point[];
+  readonly size: number;
+  readonly isFaulty: boolean;
+}
+
+function Arrow({ points, size, isFaulty }: ArrowProps): ReactNode {
   const [before, end] = points.slice(-2);
   if (before === undefined || end === undefined) return null;
   const [dx, dy] = [Math.sign(end[0] - before[0]), Math.sign(end[1] - before[1])];
@@ -111,7 +139,13 @@ function Arrow({ points, size }: { readonly points: readonly Point[]; readonly s
     [x, y],
     [x - (dx - dy) * wing, y - (dy - dx) * wing],
   ];
-  return <path d={pathText(points) + pathText(head)} />;
+  if (!isFaulty) return <path d={pathText(points) + pathText(head)} />;
+  return (
+    <g className={css.faulty} data-failing>
+      <path d={pathText(points)} />
+      <path d={pathText(head)} />
+    </g>
+  );
 }
 
 function isOfRow(selected: Target | undefined, { from }: Call): boolean {
@@ -119,25 +153,61 @@ function isOfRow(selected: Target | undefined, { from }: Call): boolean {
   return selected?.kind === 'object' && selected.key === from.key;
 }
 
-function CallLink({ call, ruler, lane }: { readonly call: Call; readonly ruler: Ruler; readonly lane: number }) {
+interface CallProps {
+  readonly call: Call;
+  readonly ruler: Ruler;
+  readonly lane: number;
+  /** How many other arrows already end at the same place. Their labels are stacked. */
+  readonly rank: number;
+}
+
+function CallLink({ call, ruler, lane, rank }: CallProps): ReactNode {
   const { open, barred } = callWay(ruler, call, lane);
   const [x = 0, y = 0] = barred.at(-1) ?? [];
   const isBarred = useVeil() !== 'exercise' && barred.length > 0;
   const arm = ruler.em * 0.5;
+  const marks = marksOnCall(useFaultMarks(), call);
+  const isFaulty = marks.length > 0 || call.dial.result === 'lost' || call.dial.result === 'refused';
+  const isAtEnd = !ruler.hasDirectCalls;
+  const [left, top] = isAtEnd ? [open.at(-2)?.[0] ?? 0, ruler.anchor(call.to)?.top ?? 0] : along(open, 0.5);
+  const drop = useDropTarget(call.target);
   return (
-    <g className={css.call} data-call-arrow={call.name}>
-      <Arrow points={open} size={ruler.em * 1.4} />
-      {isBarred && (
-        <>
-          <path d={pathText(barred)} />
-          <path
-            className={css.barrier}
-            data-barrier
-            d={`M${x - arm * 2.4} ${y - arm}l${arm * 2} ${arm * 2}m0 ${-arm * 2}l${-arm * 2} ${arm * 2}`}
-          />
-        </>
+    <>
+      <svg className={css.links} aria-hidden="true">
+        <g className={css.call} data-call-arrow={call.name}>
+          <path className={css.hit} d={pathText(open)} {...drop} />
+          <Arrow points={open} size={ruler.em * 1.4} isFaulty={isFaulty} />
+          {isBarred && (
+            <>
+              <path d={pathText(barred)} />
+              <path
+                className={css.barrier}
+                data-barrier
+                d={`M${x - arm * 2.4} ${y - arm}l${arm * 2} ${arm * 2}m0 ${-arm * 2}l${-arm * 2} ${arm * 2}`}
+              />
+            </>
+          )}
+        </g>
+      </svg>
+      {open.length > 0 && (
+        <span
+          className={css.label}
+          style={{ left, top: top - (isAtEnd ? rank * 1.4 * ruler.em : 0) }}
+          data-at-end={isAtEnd || undefined}
+          data-straight={open.length === 2 || undefined}
+          data-call-label={call.name}
+          aria-hidden="true"
+          {...drop}
+        >
+          <FaultBadges marks={marks} />
+          {marks.length === 0 && (
+            <i className={css.handle} translate="no">
+              {call.from.name} → {call.name}
+            </i>
+          )}
+        </span>
       )}
-    </g>
+    </>
   );
 }
 

@@ -3,14 +3,17 @@ import { useShallow } from 'zustand/react/shallow';
 import { fitName, type Density } from './arrangement.ts';
 import type { AppPod } from './model.ts';
 import { counted } from '../../observe/selectors/words.ts';
+import { marksOnPods, markWords } from '../selectors/fault-marks.ts';
 import { shownLoad } from '../selectors/pod-load.ts';
 import { statusParts, symptomOf } from '../selectors/pod-status.ts';
 import { useIsAnswering } from '../session/use-browser.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import { tint, useChoose } from './choose.ts';
 import { Chips, labelTexts, useDetails } from './details.tsx';
+import { FaultBadges } from './fault-badges.tsx';
 import css from './pods.module.css';
 import { groupBy } from '../../lib/group-by.ts';
 
@@ -122,10 +125,13 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
   const load = useTrace(
     useShallow(({ model }) => (isReal ? shownLoad(model.world, uid, veil === 'exercise') : undefined)),
   );
+  const uids = [uid, ...others.map((other) => other.uid)];
+  const marks = marksOnPods(useFaultMarks(), uids);
   const words = wordsOf(pod);
+  const troubles = [load?.words, markWords(marks)].flatMap((text) => (text ? `, ${text}` : [])).join('');
   const traffic = endpoint === undefined ? '' : endpoint === 'live' ? ', an endpoint' : ', an unresponsive endpoint';
   const who = others.length === 0 ? name : `${counted(others.length + 1, 'Pod')}, first ${name}`;
-  const label = `${who}, ${words || 'Running'}${host === '' ? '' : ` on ${host}`}${pod.isNew ? ', new' : ''}${traffic}${load?.words ? `, ${load.words}` : ''}`;
+  const label = `${who}, ${words || 'Running'}${host === '' ? '' : ` on ${host}`}${pod.isNew ? ', new' : ''}${traffic}${troubles}`;
   return (
     <div className={css.place} style={tint(pod.colour)}>
       <button
@@ -137,10 +143,10 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
         data-target={targetId(target)}
         data-key={key}
         data-host={host}
-        data-pods={[uid, ...others.map((other) => other.uid)].join(' ')}
+        data-pods={uids.join(' ')}
         data-shape={shape}
         data-endpoint={endpoint}
-        data-answering={useIsAnswering(uid, ...others.map((other) => other.uid)) || undefined}
+        data-answering={useIsAnswering(...uids) || undefined}
         data-stale={pod.stale || undefined}
       >
         <span translate="no">
@@ -156,6 +162,7 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
             <i style={{ width: `${load.percent}%` }} />
           </i>
         )}
+        <FaultBadges marks={marks} />
       </button>
       {density === 'names' && (
         <>

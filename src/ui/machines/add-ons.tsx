@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import { ADDONS } from '../../observe/selectors/installed-parts.ts';
-import { ComponentIcon, Icon } from '../base/icons.tsx';
+import { ComponentIcon, Icon, type IconName } from '../base/icons.tsx';
+import { marksOnPods, markWords } from '../selectors/fault-marks.ts';
 import type { ShownPod } from '../selectors/pod-status.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { targetProps, type Marks } from './marks.ts';
 import { podProps, podTitle, type PodLook } from './pod-squares.tsx';
 import css from './pods.module.css';
@@ -42,6 +44,8 @@ export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): 
   const fitsAll = widthUpTo(sorted.length) <= free;
   const shown = sorted.filter((_, i) => fitsAll || widthUpTo(i + 1) <= free - MORE);
   const folded = sorted.slice(shown.length);
+  const faults = useFaultMarks();
+  const faultsOn = ({ uid }: ShownPod) => marksOnPods(faults, [uid]);
   return (
     <>
       {shown.map((pod) => (
@@ -50,14 +54,15 @@ export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): 
           type="button"
           translate="no"
           className={css.addOn}
-          title={podTitle(pod, look.words)}
-          aria-label={podTitle(pod, look.words)}
+          title={podTitle(pod, look.words, markWords(faultsOn(pod)))}
+          aria-label={podTitle(pod, look.words, markWords(faultsOn(pod)))}
           data-frame={look.chosen.has(pod.uid) ? 'thin' : undefined}
+          data-fault-mark={faultsOn(pod).length > 0 || undefined}
           {...podProps(pod, host)}
           {...targetProps(`pod:${pod.uid}`, marks)}
         >
           <span>
-            <AddOnIcon pod={pod} />
+            <AddOnIcon pod={pod} fault={faultsOn(pod)[0]?.icon} />
             <i>{nameOf(pod)}</i>
           </span>
         </button>
@@ -76,7 +81,8 @@ export function MoreAddOns({ pods }: Pick<Props, 'pods'>): ReactNode {
   );
 }
 
-function AddOnIcon({ pod }: { readonly pod: ShownPod }): ReactNode {
+function AddOnIcon({ pod, fault }: { readonly pod: ShownPod; readonly fault: IconName | undefined }): ReactNode {
+  if (fault !== undefined) return <Icon name={fault} />;
   if (pod.owner === 'coredns') return <ComponentIcon program="coredns" />;
   return isNetwork(pod) ? <ComponentIcon program="cni" /> : <Icon name="plug" />;
 }

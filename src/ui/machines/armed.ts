@@ -1,9 +1,10 @@
 import { useEffect, type RefObject } from 'react';
 import { isIn, takeEscape } from '../commands/keyboard.ts';
 import { faultKind } from '../selectors/fault-kinds.ts';
-import { useTick } from '../session/use-world.ts';
+import { useSlowTick, useTick } from '../session/use-world.ts';
 import { useRun, useView } from '../session/use-run.ts';
-import { applyFault, befalls, disarm, dragOnto, dragTo, readTarget } from '../palette/fault-drag.ts';
+import { applyFault, befalls, disarm, dragOnto, dragTo, readTarget, targetAt } from '../palette/fault-drag.ts';
+import css from './map.module.css';
 
 /** While a fault is armed, the map previews it on what the pointer or the keyboard is on, and a click puts it there. */
 export function useArmed(pane: RefObject<HTMLElement | null>): void {
@@ -21,9 +22,10 @@ export function useArmed(pane: RefObject<HTMLElement | null>): void {
     };
     const click = (event: MouseEvent): void => {
       const { over, refused } = dragTo(run, armed, event.clientX, event.clientY);
-      const target = over ?? refused;
+      // A click from the keyboard or a screen reader has no position.
+      const target = event.detail === 0 ? targetAt(event.target) : (over ?? refused);
       // The map's own buttons keep working.
-      if (target === undefined && isIn(event, 'button, label')) return;
+      if (isIn(event, `.${css.hint}`) || (target === undefined && isIn(event, 'button, label'))) return;
       event.stopPropagation();
       event.preventDefault();
       applyFault(run, armed, target);
@@ -51,6 +53,8 @@ function useMarks(pane: RefObject<HTMLElement | null>): void {
   const run = useRun();
   const name = useView((view) => view.armed ?? view.drag?.fault);
   const tick = useTick('machines');
+  // Pods and arrows come and go while the user is aiming.
+  const second = useSlowTick(10);
   useEffect(() => {
     const fault = name === undefined ? undefined : faultKind(name);
     if (fault === undefined) return undefined;
@@ -61,7 +65,7 @@ function useMarks(pane: RefObject<HTMLElement | null>): void {
     return () => {
       for (const element of marked) element.removeAttribute('data-accepts');
     };
-  }, [run, pane, name, tick]);
+  }, [run, pane, name, tick, second]);
 }
 
 function isMarked(element: EventTarget | null): element is HTMLElement | SVGElement {

@@ -1,9 +1,12 @@
 import { Suspense, useEffect, useEffectEvent, type CSSProperties, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
+import { acceptedBy } from '../../sim/faults/index.ts';
 import { useInvites } from '../examples/opening.ts';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
-import { useRunState, useTrace, useView } from '../session/use-run.ts';
+import { disarm } from '../palette/fault-drag.ts';
+import { useIsPhone } from '../widgets/panes/phone.ts';
+import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Drag, Pull } from '../stores/view-store.ts';
 import { announce } from '../base/announce.ts';
@@ -40,13 +43,28 @@ export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | n
 }
 
 function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
-  const { label, accepts } = fault;
+  const { label } = fault;
+  const isApps = useView(({ mode, inside }) => mode === 'apps' && inside === undefined);
+  const accepts = acceptedBy(fault.described, isApps ? ['process', 'link'] : ['service', 'call']) || fault.accepts;
   useEffect(() => announce(`${label}: the arrow keys choose ${accepts}, and Escape cancels.`), [label, accepts]);
+  const run = useRun();
+  if (useIsPhone())
+    return (
+      <p className={css.hint}>
+        <Icon name={fault.icon} />
+        <span>
+          <b>{label}</b>: tap {accepts}
+        </span>
+        <button type="button" aria-label="Cancel the fault" onClick={() => disarm(run)}>
+          <Icon name="close" />
+        </button>
+      </p>
+    );
   return (
     <p className={css.hint}>
       <Icon name={fault.icon} />
       <span>
-        <b>{fault.label}</b>: click {fault.accepts} (or <kbd translate="no">↓</kbd> and <kbd translate="no">Enter</kbd>
+        <b>{fault.label}</b>: click {accepts} (or <kbd translate="no">↓</kbd> and <kbd translate="no">Enter</kbd>
         ), <kbd translate="no">Esc</kbd> to cancel
       </span>
     </p>

@@ -230,7 +230,9 @@ const NO_MARKS: readonly FaultMark[] = [];
 
 function marksOf(world: World): Map<string, readonly FaultMark[]> {
   const marks = new Map<string, FaultMark[]>();
-  for (const { command, targets, text, outage } of world.faults.values()) {
+  for (const { command, targets, text, outage, scope } of world.faults.values()) {
+    // A fault on Pods marks the Pods.
+    if (scope !== undefined) continue;
     const icon = faultKind(command.split(/\s/)[0] ?? '')?.icon;
     if (icon === undefined) continue;
     for (const host of new Set(targets.map(hostOf))) {

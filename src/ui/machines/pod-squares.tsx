@@ -3,8 +3,11 @@ import { workloadOf } from '../../explain/subject.ts';
 import { colourOf } from '../../observe/model/colours.ts';
 import { STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
 import { counted } from '../../observe/selectors/words.ts';
+import { Icon, type IconName } from '../base/icons.tsx';
+import { marksOnPods, markWords } from '../selectors/fault-marks.ts';
 import { statusText, type ShownPod } from '../selectors/pod-status.ts';
 import { useIsAnswering } from '../session/use-browser.ts';
+import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { useRun } from '../session/use-run.ts';
 import type { Box } from '../stores/map-layout.ts';
 import { boxStyle, type Marks } from './marks.ts';
@@ -108,12 +111,14 @@ const Square = memo(function Square({
   host,
   hasName,
   words,
-  hold,
+  hold: shortage,
   colour,
   frame,
   isStale,
 }: SquareProps) {
   const { pod, x, y, width, height } = place;
+  const marks = marksOnPods(useFaultMarks(), [pod.uid]);
+  const hold = markWords(marks) || shortage;
   const lines = hasName ? podLines(place, words, hold, largeFont) : [];
   const title = podTitle(pod, words, hold);
   // Voice control finds a Pod by its visible text. If that is shortened, the full name becomes the description.
@@ -150,11 +155,42 @@ const Square = memo(function Square({
       {(frame !== 'none' || isAnswering) && (
         <rect className={css.frame} x={-2} y={-2} width={width + 4} height={height + 4} rx={5} />
       )}
-      {hold !== undefined && <path className={css.held} data-held d={`M${width - 3} -3l5.5 9h-11z`} />}
+      {marks[0] !== undefined && <FaultIcon icon={marks[0].icon} x={width} size={Math.min(16, height)} />}
+      {hold !== undefined && marks.length === 0 && (
+        <path className={css.held} data-held d={`M${width - 3} -3l5.5 9h-11z`} />
+      )}
       {isStale && <path className={css.stale} d={`M-3 3v-6h6M${width + 3} ${height - 3}v6h-6`} />}
     </g>
   );
 }, looksSame);
+
+/** A badge on a Pod's top right corner. */
+function FaultIcon({
+  icon,
+  x,
+  size,
+}: {
+  readonly icon: IconName;
+  readonly x: number;
+  readonly size: number;
+}): ReactNode {
+  return (
+    <svg
+      className={css.fault}
+      x={x - size * 0.7}
+      y={-size * 0.3}
+      width={size}
+      height={size}
+      viewBox="-4 -4 24 24"
+      data-fault-mark
+    >
+      <circle cx={8} cy={8} r={11} />
+      <svg width={16} height={16}>
+        <Icon name={icon} />
+      </svg>
+    </svg>
+  );
+}
 
 /** Pods of a few pixels: one path for each colour. */
 function Specks({ places, chosen }: Pick<PodGrid, 'places'> & Pick<PodLook, 'chosen'>): ReactNode {

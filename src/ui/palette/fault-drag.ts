@@ -46,7 +46,8 @@ export function applyFault(run: Run, name: string, target: Target | undefined): 
   const fault = faultKind(name);
   if (fault === undefined) return;
   const missed: Aim = { reason: `Nothing is there. ${fault.label} needs ${fault.accepts}.` };
-  const aim = target === undefined ? missed : aimAt(run.trace.getState().model.world, fault, target);
+  const { world } = run.trace.getState().model;
+  const aim = target === undefined ? missed : aimAt(world, fault, victimOf(fault, target));
   if (aim.command === undefined) {
     run.view.getState().set({ said: shownNames(aim.reason), toast: { text: shownNames(aim.reason), bad: true } });
     return;
@@ -55,23 +56,28 @@ export function applyFault(run: Run, name: string, target: Target | undefined): 
   void run.control.fault(aim.command);
 }
 
-/** Moves a fault to a point of the screen. Selects the innermost target that accepts it, or the innermost that refuses it. */
+/** Moves a fault to a point of the screen. The topmost target there accepts or refuses it, so it never hits what lies below. */
 export function dragTo(run: Run, name: string, x: number, y: number): Drag {
-  const fault = faultKind(name);
-  const found = document.elementsFromPoint(x, y).flatMap((element) => targetAt(element) ?? []);
-  const over = fault === undefined ? undefined : found.find((target) => accepts(run, fault, target));
-  if (fault !== undefined && over !== undefined) return { fault: name, x, y, over: befallen(fault, over) };
-  const [refused] = found;
-  return { fault: name, x, y, ...(refused === undefined ? {} : { refused }) };
+  const verdicts = document
+    .elementsFromPoint(x, y)
+    .flatMap((element) => targetAt(element) ?? [])
+    .map((target) => verdictOn(run, name, target));
+  // A link's wide hit area can overlap a machine's card.
+  return { fault: name, x, y, ...(verdicts.find(({ refused }) => refused?.kind !== 'link') ?? verdicts[0]) };
 }
 
 /** The same for a target that the keyboard is on. */
 export function dragOnto(run: Run, name: string, target: Target): Drag {
-  const fault = faultKind(name);
   const box = elementOf(target)?.getBoundingClientRect();
   const at = { fault: name, x: (box?.left ?? 0) + (box?.width ?? 0) / 2, y: box?.bottom ?? 0 };
-  if (fault !== undefined && accepts(run, fault, target)) return { ...at, over: befallen(fault, target) };
-  return { ...at, refused: target };
+  return { ...at, ...verdictOn(run, name, target) };
+}
+
+function verdictOn(run: Run, name: string, pointedAt: Target): Pick<Drag, 'over' | 'refused'> {
+  const fault = faultKind(name);
+  if (fault === undefined) return { refused: pointedAt };
+  const target = victimOf(fault, pointedAt);
+  return accepts(run, fault, target) ? { over: target } : { refused: target };
 }
 
 function accepts(run: Run, fault: FaultKind, target: Target): boolean {
@@ -85,13 +91,21 @@ export function befalls(run: Run, fault: FaultKind, element: HTMLElement | SVGEl
 }
 
 export function affects(run: Run, fault: FaultKind, target: Target): boolean {
-  return befallen(fault, target) === target && accepts(run, fault, target);
+  return victimOf(fault, target) === target && accepts(run, fault, target);
 }
 
-/** Some faults affect the whole machine, whichever part is the target. */
-function befallen({ described }: FaultKind, target: Target): Target {
-  const part = target.kind === 'component' || target.kind === 'pod';
-  return part && !described.onMap.on.includes('process') ? { kind: 'machine', host: target.host } : target;
+/**
+ * A part that can't have a fault of its own stands for the box that it is drawn in, and the preview highlights and names that box.
+ * So Power off works anywhere on a machine's card, whereas a Pod in the Apps view refuses it.
+ */
+function victimOf({ described }: FaultKind, target: Target): Target {
+  const { on } = described.onMap;
+  if (on.includes('process') || (target.kind !== 'component' && target.kind !== 'pod')) return target;
+  const machine: Target = { kind: 'machine', host: target.host };
+  if (target.kind === 'component') return machine;
+  if (!on.includes('pods')) return elementOf(machine)?.contains(elementOf(target)) ? machine : target;
+  const { process, ...pod } = target;
+  return process === undefined ? target : pod;
 }
 
 /** The focused target, or the selected one. */
@@ -101,9 +115,12 @@ export function keyboardTarget(run: Run): Target | undefined {
   // In the Apps view, a list of Pods keeps the focus while the arrow keys select among them.
   const isList = activeElement?.matches('[data-target^="machine:"]') === false;
   if (selected?.kind === 'pod' && isList && activeElement.contains(elementOf(selected))) return selected;
-  // Objects and requests have no place on the map.
-  const chosen = ['object', 'request', 'command', 'run'].includes(selected?.kind ?? '') ? undefined : selected;
-  return targetAt(activeElement) ?? chosen;
+  // Requests, and most objects, have no place on the map.
+  const isElsewhere =
+    selected?.kind === 'object'
+      ? elementOf(selected) === null
+      : ['request', 'command', 'run'].includes(selected?.kind ?? '');
+  return targetAt(activeElement) ?? (isElsewhere ? undefined : selected);
 }
 
 function elementOf(target: Target): Element | null {
@@ -135,6 +152,12 @@ export function readTarget(element: HTMLElement | SVGElement): Target | undefine
       const [uid = '', name] = rest.split('/');
       const { key = '', host = '', label = '' } = element.dataset;
       return { kind: 'pod', uid, key, host, ...(name !== undefined && { process: { name, label } }) };
+    }
+    case 'object':
+      return { kind: 'object', key: rest };
+    case 'call': {
+      const [caller = '', key = ''] = rest.split('|');
+      return { kind: 'object', key, caller };
     }
     default:
       return undefined;

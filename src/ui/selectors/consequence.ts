@@ -1,8 +1,8 @@
 import type { Pull } from '../stores/view-store.ts';
-import { targetName, type Target } from '../../observe/model/target.ts';
+import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { FaultKind } from './fault-kinds.ts';
-import { aimAt, aimWith } from '../../explain/faults/aim.ts';
+import { aimAt, aimWith, victimName } from '../../explain/faults/aim.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { forecastOf } from '../../explain/faults/forecast.ts';
 import { linksOf } from './map-links.ts';
@@ -41,7 +41,7 @@ export function partitionCommand({ host, direction }: Pull, machines: readonly s
 
 export function consequenceOf(world: World, fault: FaultKind, target: Target): Consequences {
   const aim = aimAt(world, fault, target);
-  const name = targetName(target);
+  const name = victimName(target);
   const title = aim.command === undefined ? `${fault.label}: not possible on ${name}` : `${fault.label}: ${name}`;
   return { title, lines: forecastOf(world, aim) };
 }

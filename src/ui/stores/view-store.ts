@@ -196,7 +196,7 @@ export function targetId(target: Target): string {
     case 'link':
       return `link:${target.a}|${target.b}`;
     case 'object':
-      return `object:${target.key}`;
+      return target.caller === undefined ? `object:${target.key}` : `call:${target.caller}|${target.key}`;
     case 'request':
     case 'command':
       return `${target.kind}:${target.id}`;
