@@ -34,7 +34,7 @@ export const CKAD = curriculumOf('ckad', {
   ],
   'ckad/observability': [
     ['Deprecated APIs', 'upgrade'],
-    ['Probes', 'services probes not-ready liveness-rush'],
+    ['Probes', 'services probes not-ready liveness-rush spreading-failure'],
     ['Monitoring from the command line', 'look-inside too-few-pods'],
     ['Container logs', 'look-inside stuck-at-start'],
     ['Debugging', 'look-inside debug-and-kustomize no-container restarts old-version'],
@@ -109,7 +109,7 @@ export const KCNA: Curriculum = {
   'Container orchestration (28%)': [
     ['Networking', 'first-service packet-rules dns-and-policies load-balancers ingress'],
     ['Security', 'dns-and-policies permissions pod-security'],
-    ['Troubleshooting', 'explain-outage no-answer restarts node-not-ready retry-storm zalando-outage'],
+    ['Troubleshooting', 'explain-outage no-answer restarts node-not-ready retry-storm slow-dependency zalando-outage'],
     ['Storage', 'volumes stateful-sets'],
   ],
   'Cloud native application delivery (16%)': [
