@@ -16,17 +16,23 @@ function hopText({ client, server, effect }: Impact): string {
   return to === undefined ? `from ${from ?? 'the client'}` : `to ${to}`;
 }
 
+/** A fault on a whole workload hits a different Pod with each request. */
+function victimOf({ fault: { scope }, server }: Impact): string {
+  const isOnePod = scope === undefined || scope.target.kind === 'Pod';
+  return isOnePod ? `Pod ${server?.metadata?.name ?? ''}` : (nameOf(server) ?? '');
+}
+
 /** What the fault did, without its consequence. */
 function effectText(impact: Impact): string {
-  const { effect, hit, server, lookup = 'a name' } = impact;
-  const pod = `Pod ${server?.metadata?.name ?? ''}`;
+  const { effect, hit, lookup = 'a name' } = impact;
+  const pod = victimOf(impact);
   switch (effect) {
     case 'delay':
       return `Packets ${hopText(impact)} are delayed by ${rounded(hit?.delay ?? 0)}.`;
     case 'drop':
       return `Packets ${hopText(impact)} are being dropped.`;
     case 'http-error':
-      return `Requests ${hopText(impact)} get an injected ${hit?.status ?? 'error'}, and never reach the app.`;
+      return `A fault answers requests ${hopText(impact)} with ${hit?.status ?? 'an error'}.`;
     case 'dns-error':
       return `${nameOf(impact.client) ?? 'The client'} can't resolve ${lookup}, because its DNS lookups are failing.`;
     case 'pause':
@@ -39,12 +45,13 @@ function effectText(impact: Impact): string {
 export function impactTexts(impact: Impact): string[] {
   const { effect, waited, client, server, lookup, fault } = impact;
   const texts = [effectText(impact), `The fault: ${fault.text}.`];
+  if (effect === 'http-error') return [...texts, `${nameOf(server) ?? 'The app'} never sees those requests.`];
   if (waited === undefined || client === undefined || effect === 'dns-error') return texts;
   const peer = lookup === undefined ? (nameOf(server) ?? 'its call') : `its DNS lookup of ${lookup}`;
   const gaveUp = `${applicationOf(client)} gives up on ${peer} after ${rounded(waited)}`;
   if (effect === 'pause' || effect === 'slow')
     return [
-      `${gaveUp}, because Pod ${server?.metadata?.name ?? ''} is ${effect === 'pause' ? 'paused' : 'slowed down'}.`,
+      `${gaveUp}, because ${victimOf(impact)} is ${effect === 'pause' ? 'paused' : 'slowed down'}.`,
       ...texts.slice(1),
     ];
   return [`${gaveUp}.`, ...texts];
@@ -53,5 +60,5 @@ export function impactTexts(impact: Impact): string[] {
 export function probeImpactText(impact: ProbeImpact): string {
   const { probe, isDependency, server, lookup } = impact;
   const dependency = lookup === undefined ? (nameOf(server) ?? 'another service') : 'DNS';
-  return `Its ${probe} probe ${isDependency ? `depends on ${dependency}, and fails` : 'is failing'}. ${effectText(impact)}`;
+  return `The ${probe} probe ${isDependency ? `depends on ${dependency}` : 'is failing'}. ${effectText(impact)}`;
 }

@@ -45,8 +45,10 @@ export function pathOf(world: World, history: History, id: string): RequestPath 
   const steps: PathStep[] = [];
   addDnsQueries(world, history, steps, visit?.cause ?? first?.cause, sender, first?.at ?? Infinity);
   steps.push(...hops.flatMap((hop) => stepsOfHop(world, hop, routing)));
-  if (diagnosis.impact || diagnosis.reason.kind === 'slow' || diagnosis.reason.kind === 'too-slow')
-    steps.push({ at: diagnosis.at, who: '', does: reasonTexts(world, diagnosis)[0] ?? '', bad: true });
+  if (diagnosis.impact || diagnosis.reason.kind === 'slow' || diagnosis.reason.kind === 'too-slow') {
+    const [does = '', detail] = reasonTexts(world, diagnosis);
+    steps.push({ at: diagnosis.at, who: '', does, bad: true, ...(diagnosis.impact && detail && { detail }) });
+  }
   if (visit !== undefined) steps.push(resultOf(visit));
   const [says = '', ...details] = requestTexts(world, diagnosis);
   const lines = hops.map(({ trip: { path }, failure }) => ({

@@ -8,7 +8,7 @@ import { processesOf } from '../../observe/diagnosis/overload.ts';
 import { statusesOf } from '../../observe/diagnosis/pod-report.ts';
 import { processOfContainer, type PodReason } from '../../observe/diagnosis/pod.ts';
 import { machineOfPod } from '../../observe/model/node-names.ts';
-import type { FaultSpan } from '../../observe/model/spans.ts';
+import { mayHitPods, type FaultSpan } from '../../observe/model/spans.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
@@ -30,7 +30,7 @@ export function faultBehindPod(
   { kind }: PodReason,
   at: Micros,
 ): FaultEvidence | undefined {
-  if (run.history.faults.items.length === 0) return undefined;
+  if (!run.history.faults.items.some(mayHitPods)) return undefined;
   if (kind === 'not-ready' || kind === 'probe-failed') {
     const impact = impactOnProbes(run, pod, at);
     return impact && { fault: impact.fault, says: probeImpactText(impact) };
@@ -68,7 +68,7 @@ function podsBehind({ world }: Observed, stored: StoredObject): Partial<Pod>[] {
 /** Kubernetes can report an object as healthy while a fault spoils its requests. */
 export function withHarm(run: Observed, stored: StoredObject, answer: Answer | undefined): Answer | undefined {
   const { world, history } = run;
-  if (world.faults.size === 0 || answer === undefined || answer.bad) return answer;
+  if (answer === undefined || answer.bad || ![...world.faults.values()].some(mayHitPods)) return answer;
   const pods = podsBehind(run, stored);
   const isOwn = (other: Partial<Pod> | undefined): boolean =>
     pods.some((pod) => pod.metadata?.uid === other?.metadata?.uid);

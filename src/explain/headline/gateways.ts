@@ -47,7 +47,11 @@ function ofRoute(moment: Moment, key: string, route: HTTPRoute): Headline {
   );
   if (error?.backend !== undefined) {
     const does = error.result === 'forwarded' ? `is returning ${error.status}` : 'is not responding';
-    const says = `${name} sends requests to Service ${error.backend.service.replace(/.*\//, '')}, which ${does}.`;
+    const isInjected = history.faultHits.items.some(
+      ({ cause, effect }) => cause === error.cause && effect === 'http-error',
+    );
+    const failure = isInjected ? `but a fault made them fail with ${error.status}` : `which ${does}`;
+    const says = `${name} sends requests to Service ${error.backend.service.replace(/.*\//, '')}, ${failure}.`;
     const subject = { kind: 'request', id: error.cause ?? '' } as const;
     return { topic: 'backend-fails', rank: Rank.traffic, bad: true, says, more: failedVisits(moment), subject };
   }

@@ -8,6 +8,7 @@ import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import { impactTexts } from '../impact-texts.ts';
 import { originOf, stepsToFault } from '../questions/steps.ts';
+import { scaleUpText } from './autoscalers.ts';
 import { Rank, sentences, type Headline, type Moment } from './headline.ts';
 import { failedVisits, slowVisits } from './visits.ts';
 
@@ -34,7 +35,7 @@ function ofImpact(moment: Moment, visit: VisitRecord, impact: Impact, isPartial:
     rank: Rank.traffic,
     bad: true,
     says: `${requests} are ${isSlow ? 'slow' : failure}${isReady ? ', although every Pod is Ready' : ''}.`,
-    more: sentences(impactTexts(impact)[0], count),
+    more: sentences(impactTexts(impact)[0], (impact.server && scaleUpText(moment, impact.server)) ?? count),
     subject: { kind: 'request', id: visit.cause ?? '' },
     origin: originOf(history, stepsToFault(history, impact.fault)),
   };

@@ -70,7 +70,9 @@ export function headlineOfPod(moment: Moment, view: PodView, count: number): Hea
   if (problem !== undefined) {
     const behind = faultBehindPod(moment, pod, diagnosePod(world, pod, moment.epoch + moment.now), moment.now);
     const isProbe = behind !== undefined && ['probe', 'not-ready'].includes(problem.topic);
-    const more = isProbe ? behind.says : sentences(problem.more, pressureText(world, view.uid, view.node)) || undefined;
+    const more = isProbe
+      ? sentences(behind.says, failedVisits(moment))
+      : sentences(problem.more, pressureText(world, view.uid, view.node)) || undefined;
     return { rank: isAddOn || isOld ? Rank.lasting : Rank.pods, bad: true, subject, ...problem, more };
   }
   if (isAddOn) return undefined;

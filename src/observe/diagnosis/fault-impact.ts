@@ -6,7 +6,7 @@ import type { FaultHit } from '../model/fault-hits.ts';
 import { podOfProcess } from '../model/fold-traffic.ts';
 import type { Message, VisitRecord } from '../model/history.ts';
 import { between } from '../model/ring.ts';
-import { faultAt, type FaultSpan } from '../model/spans.ts';
+import { faultAt, mayHitPods, type FaultSpan } from '../model/spans.ts';
 import { objectAt, type Observed } from '../model/writes.ts';
 import { diagnoseDelay } from './delay.ts';
 import { faultOnProcess } from './fault-victims.ts';
@@ -41,7 +41,7 @@ export function impactOnVisit(run: Observed, visit: VisitRecord): Impact | undef
   const { history, world } = run;
   const { at, took, cause, status } = visit;
   const outcome = outcomeOf(visit);
-  if (history.faults.items.length === 0 || (outcome === 'served' && (status ?? 0) < 400)) return undefined;
+  if (!history.faults.items.some(mayHitPods) || (outcome === 'served' && (status ?? 0) < 400)) return undefined;
   const from = at - took + (outcome === 'slow' ? 0 : (visit.retries?.took ?? 0));
   const packets = between(history.visitPackets, from, at).filter((packet) => packet.cause === cause);
   const hits = between(history.faultHits, from, at).filter((hit) => hit.cause === cause);
@@ -61,8 +61,8 @@ export function impactOnVisit(run: Observed, visit: VisitRecord): Impact | undef
 /** `waiter`: the UID of the Pod that gave up at the end of the attempt. Undefined: a client outside the Pods did. */
 function impactOfFailure(run: Observed, attempt: Attempt, waiter: string | undefined): Impact | undefined {
   const { from, to, packets } = attempt;
-  const uidOf = (process: ProcessId): string | undefined => podOfProcess(run.world, process)?.uid;
-  const own = packets.filter((packet) => waiter === undefined || uidOf(packet.from) === waiter);
+  const isWaiter = (process: ProcessId): boolean =>
+    waiter !== undefined && podOfProcess(run.world, process)?.uid === waiter;
   const hits = attempt.hits.filter(({ at, client }) => at <= to && (waiter === undefined || client === waiter));
   const isSilent = (peer: ProcessId, since: Micros): boolean =>
     to - since >= MIN_WAIT && !packets.some((packet) => packet.from === peer && packet.at >= since && packet.at < to);
@@ -71,12 +71,13 @@ function impactOfFailure(run: Observed, attempt: Attempt, waiter: string | undef
     ({ to: peer, at, arrives, label }) => arrives && label?.shape !== 'answer' && isSilent(peer, at),
   );
   const stuck = (effect: 'pause' | 'slow', calls: readonly Message[]): Impact | undefined =>
-    calls.flatMap((call) => impactOnCall(run, effect, call, to, own.includes(call)) ?? []).at(-1);
+    calls.flatMap((call) => impactOnCall(run, effect, call, to, isWaiter(call.from)) ?? []).at(-1);
+  // A drop did no harm if its connection got an answer, or was soon working again.
   const isPending = ({ at, connection }: FaultHit): boolean =>
     to - at >= MIN_WAIT / 2 &&
     !packets.some(
       ({ connection: other, label, arrives = Infinity }) =>
-        other === connection && label?.shape === 'answer' && arrives > at && arrives <= to,
+        other === connection && arrives > at && arrives <= (label?.shape === 'answer' ? to : (at + to) / 2),
     );
   // A load balancer gives up on a connection before its own client does.
   const hasTimedOut = (id: string): boolean =>
@@ -92,7 +93,7 @@ function impactOfFailure(run: Observed, attempt: Attempt, waiter: string | undef
     late;
   const first = hits.find(({ fault }) => fault === hit?.fault);
   const impact = impactOfHit(run, attempt, hit);
-  const waited = to - Math.max(from, first?.at ?? from);
+  const waited = waiter === undefined ? undefined : to - (first?.at ?? from);
   return stuck('pause', unanswered) ?? (impact && { ...impact, waited }) ?? stuck('slow', unanswered.slice(-1));
 }
 
@@ -171,7 +172,7 @@ export interface ProbeImpact extends Impact {
 /** Only the last minute of each container counts. A probe that restarts a container comes first. */
 export function impactOnProbes(run: Observed, pod: Partial<Pod>, at: Micros): ProbeImpact | undefined {
   const { world, history } = run;
-  if (history.faults.items.length === 0) return undefined;
+  if (!history.faults.items.some(mayHitPods)) return undefined;
   const uid = pod.metadata?.uid;
   const exits = processesOf(world, pod).map((id) => world.processes.get(id));
   const end = Math.min(at, ...exits.map((process) => (process?.state === 'exited' ? process.since : at)));

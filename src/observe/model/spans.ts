@@ -25,6 +25,10 @@ export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fa
   });
 }
 
+/** The older forms of Pause and Slow CPU can name a container, too. */
+export const mayHitPods = ({ scope, fault }: Partial<FaultFacts>): boolean =>
+  scope !== undefined || fault === 'pause' || fault === 'slow';
+
 /** A resized fault has one span for each size. */
 export const faultAt = ({ faults }: Pick<Spans, 'faults'>, id: string, at: Micros): FaultSpan | undefined =>
   faults.items.findLast((span) => span.id === id && span.at <= at);

@@ -1,6 +1,7 @@
 import type { Micros } from '../../sim/env.ts';
 import type { History, Message } from '../../observe/model/history.ts';
 import { HUE_WORDS, hueOf } from '../stores/flights.ts';
+import { between } from '../../observe/model/ring.ts';
 import { hostOf } from '../../observe/model/world.ts';
 
 /** The packets of the last seconds on one link, both ways. */
@@ -30,13 +31,21 @@ export function trafficOn(history: History, now: Micros, a: string, b: string): 
   let packets = 0;
   let lost = 0;
   let latency: Micros | undefined;
+  // What a fault on Pods does to a connection says nothing about the link.
+  const hit = new Set(between(history.faultHits, now - TRAFFIC_WINDOW, now).map(({ connection }) => connection));
   for (const message of recent(history, now)) {
     const { path, dropped, arrives } = message;
     if (!crosses(path, a, b)) continue;
     packets++;
-    if (dropped !== undefined && dropped.why !== 'duplicate' && dropped.where.includes(a) && dropped.where.includes(b))
+    if (
+      dropped &&
+      !dropped.fault &&
+      dropped.why !== 'duplicate' &&
+      dropped.where.includes(a) &&
+      dropped.where.includes(b)
+    )
       lost++;
-    if (path.length === 2 && arrives !== undefined) latency ??= arrives - message.at;
+    if (path.length === 2 && arrives !== undefined && !hit.has(message.connection)) latency ??= arrives - message.at;
     const hue = hueOf(message.label?.protocol ?? message.protocol, hostOf(message.from), hostOf(message.to));
     const word = HUE_WORDS[hue];
     protocols.set(word, (protocols.get(word) ?? 0) + 1);

@@ -67,7 +67,7 @@ export function MessageList(): ReactNode {
                 </td>
                 <td className={css.mono}>
                   {message.dropped !== undefined ? (
-                    <span className={css.lost}>{message.dropped.why}</span>
+                    <span className={css.lost}>{message.dropped.fault ? 'loss' : message.dropped.why}</span>
                   ) : message.arrives === undefined ? (
                     '…'
                   ) : (

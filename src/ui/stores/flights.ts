@@ -155,11 +155,14 @@ function isPersons(causes: Causes, cause: string | undefined): boolean {
 }
 
 /** A drop names a connection and a packet, not the direction: it means the newest packet that fits. A copy comes all the way. */
-function foldDrop({ live }: Flights, { connection, packet, where, why }: Extract<TraceEvent, { kind: 'drop' }>): void {
+function foldDrop({ live }: Flights, drop: Extract<TraceEvent, { kind: 'drop' }>): void {
+  const { connection, packet, where, why, fault } = drop;
   const flight = live.findLast(
     (own) => own.where === undefined && own.id.startsWith(`${connection}>`) && own.id.endsWith(`#${packet}`),
   );
-  if (flight !== undefined && why !== 'duplicate') flight.where = where;
+  if (flight === undefined || why === 'duplicate') return;
+  // A fault on Pods leaves the links intact, so its packet gets as far as the last machine.
+  flight.where = fault === undefined ? where : [flight.path.at(-2) ?? where[0], where[1]];
 }
 
 /** Requests to etcd have the colour of API traffic. Packets from and to the registry are images. */

@@ -15,7 +15,16 @@ import { prove } from '../../proof/prove.ts';
 import { symptomOf } from '../../proof/symptoms.ts';
 import { SECOND } from '../../sim/env.ts';
 import { createRandom } from '../../sim/random.ts';
-import { CAUSE_KINDS, FRONT_URL, HARMLESS_COMMANDS, HARMLESS_FAULTS, SCENE, type CauseKind } from './kinds.ts';
+import {
+  CAUSE_KINDS,
+  FRONT_URL,
+  HARMLESS_COMMANDS,
+  HARMLESS_FAULTS,
+  HARMLESS_POD_FAULTS,
+  POD_FAULT_KINDS,
+  SCENE,
+  type CauseKind,
+} from './kinds.ts';
 
 interface Reading {
   readonly headline: string;
@@ -44,15 +53,17 @@ interface Script {
   readonly harmless: readonly string[];
 }
 
-const KINDS: readonly [string, CauseKind][] = Object.entries(CAUSE_KINDS);
-
-/** The kinds take turns. The seed also chooses the harmless actions, their order, all pauses and the cluster's own seed. */
-export async function hideCause(seed: number): Promise<Trial> {
-  const [kind, { lines, breaks }] = must(KINDS[seed % KINDS.length], 'a kind');
+/**
+ * The kinds take turns. The seed also chooses the harmless actions, their order, all pauses and the cluster's own seed.
+ * `withPodFaults`: the harmless faults are on Pods, and the first kinds are too.
+ */
+export async function hideCause(seed: number, withPodFaults = false): Promise<Trial> {
+  const kinds = Object.entries<CauseKind>({ ...(withPodFaults && POD_FAULT_KINDS), ...CAUSE_KINDS });
+  const [kind, { lines, breaks }] = must(kinds[seed % kinds.length], 'a kind');
   const [hidden = ''] = lines;
   const random = createRandom(seed, 'hidden cause');
   const { world, history, cluster } = await sceneOf(seed);
-  const [commands, faults] = [[...HARMLESS_COMMANDS], [...HARMLESS_FAULTS]];
+  const [commands, faults] = [[...HARMLESS_COMMANDS], [...(withPodFaults ? HARMLESS_POD_FAULTS : HARMLESS_FAULTS)]];
   const harmless = [commands, commands, commands, commands, faults, faults].flatMap((pool) =>
     pool.splice(random.below(pool.length), 1),
   );
@@ -110,7 +121,8 @@ function read(moment: Moment, { typed, hidden, harmless }: Script, hasEffect: bo
     )?.line;
   const named = [headline.origin, ...(why?.steps ?? []).map((step) => originOf(history, [step]))].map(lineOf);
   // This headline consists of the last fault, which is the only news until the hidden action has an effect.
-  if (headline.topic === 'fault' && hasEffect) named.push(`fault ${[...world.faults.values()].at(-1)?.command}`);
+  if (headline.topic === 'fault' && headline.bad && hasEffect)
+    named.push(`fault ${[...world.faults.values()].at(-1)?.command}`);
   return {
     headline: sentences(headline.says, restOf(headline, now), causeOf(headline)),
     why: sentences(why?.says, ...(why?.details ?? [])),

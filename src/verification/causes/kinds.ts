@@ -85,6 +85,26 @@ export const CAUSE_KINDS = {
   'deleted-config': { lines: ['kubectl delete configmap front', RESTART], breaks: 'front' },
 } as const satisfies Record<string, CauseKind>;
 
+/** Faults on Pods have their own table, so that each seed keeps its kind. */
+export const POD_FAULT_KINDS = {
+  'slow-service': visits('fault latency 4s svc/web'),
+  'slow-call': visits('fault latency 4s deploy/front -> svc/web'),
+  'cut-call': visits('fault partition deploy/front -> svc/web'),
+  'cut-workload': visits('fault partition deploy/front'),
+  'lossy-workload': visits('fault loss 90% deploy/web'),
+  'error-responses': visits('fault http-error 503 100% svc/web'),
+  'paused-workload': visits('fault pause deploy/web'),
+} as const satisfies Record<string, CauseKind>;
+
+export const HARMLESS_POD_FAULTS: readonly string[] = [
+  'fault latency 5ms svc/web',
+  'fault latency 10ms deploy/front',
+  'fault slow deploy/web 2x',
+  'fault memory-leak 1Mi/s deploy/front',
+  'fault dns-error deploy/web',
+  'fault partition deploy/web -> svc/front',
+];
+
 /** Many of them touch the same objects and machines as the causes do. */
 export const HARMLESS_COMMANDS: readonly string[] = [
   'kubectl get pods',

@@ -1,0 +1,121 @@
+// The status line and Why? during faults on Pods. The faults take turns on one shop, which calls payments and Redis.
+import { afterEach, beforeAll, expect, it } from 'vitest';
+import { DEFAULT_EPOCH } from '../cluster/cluster.ts';
+import { must } from '../lib/assert.ts';
+import { hitsOfFault } from '../observe/model/fault-hits.ts';
+import { SECOND } from '../sim/env.ts';
+import { trafficOn } from '../ui/inspector/traffic.ts';
+import { causeOf } from './headline/headline.ts';
+import { freshAt, headlineOf } from './headline/index.ts';
+import { Watched } from './headline/watched.testing.ts';
+import { asked, podsOfApp } from './questions/asked.testing.ts';
+
+const CHECKOUT = 'http://203.0.113.100/checkout';
+let run: Watched;
+
+const wait = (seconds: number) => run.cluster.runFor(seconds * SECOND);
+const inject = (command: string) => run.cluster.type(`fault ${command}`);
+const blamed = (about: string): string | undefined => asked(run, about).origin?.command;
+const patchShop = (container: object) =>
+  run.type(
+    `kubectl patch deployment shop -p '${JSON.stringify({ spec: { template: { spec: { containers: [{ name: 'shop', ...container }] } } } })}'`,
+    'kubectl rollout status deployment/shop',
+  );
+
+/** Waits for the status line, which must name the fault as its Why? does. */
+async function expectCause(command: string, text: RegExp, seconds?: number): Promise<void> {
+  await inject(command);
+  const { origin, subject, bad } = await run.until(text, seconds);
+  expect([bad, origin?.command, asked(run, must(subject)).origin?.command]).toEqual([true, command, command]);
+}
+
+beforeAll(async () => {
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+  await run.type(
+    'docker push storefront/images/shop-1.1.yaml; docker push storefront/images/payments-1.0.yaml',
+    'kubectl apply -f storefront/checkout.yaml',
+  );
+  await run.until(/^All is well. Load balancer .* 3 Pods/, 90);
+});
+
+afterEach(async () => {
+  await inject('heal all');
+  await wait(3);
+});
+
+it('explains a load of the browser without any visitors, until the fault is resized', async () => {
+  await inject('latency 3s svc/payments');
+  await run.type(`open ${CHECKOUT}`);
+  await run.until(
+    /^Requests to \/checkout are failing with 503, although every Pod is Ready. shop gives up on payments after 2 s.$/,
+  );
+  expect(['service payments', 'deployment shop'].map(blamed)).toEqual(Array(2).fill('latency 3s svc/payments'));
+  expect(asked(run, 'deployment redis').bad).toBe(false);
+  const { clients, servers } = hitsOfFault(run.model.history, '1');
+  expect(podsOfApp(run, 'shop').map(({ metadata }) => metadata?.uid)).toContain(clients[0]);
+  expect(podsOfApp(run, 'payments').map(({ metadata }) => metadata?.uid)).toContain(servers[0]);
+
+  await inject('resize 1 4s');
+  expect(run.headline.bad).toBe(false);
+  await run.type(`open ${CHECKOUT}`);
+  const headline = await run.until(/gives up/);
+  // A proof leaves out the command that injected the fault.
+  expect(headline.origin?.command).toBe('latency 3s svc/payments');
+  expect(causeOf(headline)).toContain('latency 4s');
+});
+
+it('raises no alarm about a harmless fault, and never blames it for another failure', async () => {
+  await run.type(`visit ${CHECKOUT} every 1s`);
+  await inject('latency 100ms deploy/shop -> svc/payments');
+  await wait(15);
+  expect(run.headline).toMatchObject({ topic: 'fault', bad: false });
+  const moment = { ...run.model, now: run.cluster.now, epoch: DEFAULT_EPOCH, fresh: freshAt(1) };
+  expect(headlineOf({ ...moment, hidesDiagnosis: true }).topic).toBe('calm');
+  await inject('slow deploy/redis 2x');
+  await expectCause('partition svc/redis', /shop gives up on redis after 1 s/);
+  await wait(5);
+  expect(trafficOn(run.model.history, run.cluster.now, 'worker-1', 'worker-2').lost).toBe(0);
+  await inject('heal partition');
+  await run.type('kubectl scale deployment redis --replicas=0');
+  await wait(6);
+  expect(run.headline.origin?.command).toBe('kubectl scale deployment redis --replicas=0');
+  await run.type('kubectl scale deployment redis --replicas=1', 'kubectl rollout status deployment/redis');
+});
+
+it.each([
+  ['latency 800ms svc/payments', /are slow.* Packets between shop and payments are delayed by 800 ms/],
+  ['http-error 503 30% svc/payments', /^Some requests .* A fault answers requests from shop to payments with 503/],
+  ['http-error 429 100% svc/shop', /failing with 429.* A fault answers requests to shop with 429/],
+  ['dns-error deploy/shop -> svc/payments', /shop can't resolve payments/],
+  ['latency 4s svc/shop', /getting no response.* Packets to shop are delayed by 4 s/],
+  ['slow deploy/redis 1000x', /because redis is slowed down/],
+])('names %s', (command, text) => expectCause(command, text));
+
+it('says that a paused container is silent rather than that it returned an error', async () => {
+  const { spec, status } = must(podsOfApp(run, 'redis')[0]);
+  const id = status?.containerStatuses?.[0]?.containerID?.replace(/.*\//, '');
+  await expectCause(
+    `pause ${spec?.nodeName}/${id}`,
+    /shop gives up on redis after 1 s, because Pod redis-\S+ is paused/,
+  );
+});
+
+it('leads from a probe that checks a dependency back to the fault', async () => {
+  await patchShop({ readinessProbe: { httpGet: { path: '/checkout', port: 80 }, periodSeconds: 2 } });
+  await wait(15);
+  await expectCause(
+    'latency 2s svc/payments',
+    /3 shop Pods are running but not Ready. The readiness probe depends on payments/,
+  );
+  expect(['service shop', 'deployment shop'].map(blamed)).toEqual(Array(2).fill('latency 2s svc/payments'));
+});
+
+it('leads from an OOM kill back to the leak', async () => {
+  await run.type('visit stop', 'kubectl set resources deployment payments --limits=memory=200Mi');
+  await run.type('kubectl rollout status deployment/payments');
+  await inject('memory-leak 50Mi/s deploy/payments');
+  await wait(15);
+  const { details, origin } = asked(run, 'deployment payments');
+  expect(origin?.command).toBe('memory-leak 50Mi/s deploy/payments');
+  expect(details).toContain('It has a memory leak.');
+});
