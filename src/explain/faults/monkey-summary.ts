@@ -68,13 +68,18 @@ function judge(
   const fresh = bad.filter((visit) => !earlier.has(symptom(visit)));
   if (fresh.length === 0)
     return { verdict: 'unclear', evidence: `${tally(bad, during)}, but that began before this fault.` };
-  const sample = fresh.filter((_, i) => i % Math.ceil(fresh.length / MAX_TRACED) === 0);
+  const failed = fresh.filter((visit) => outcomeOf(visit) === 'failed');
+  const worst = failed.length > 0 ? failed : fresh;
+  const sample = worst.filter((_, i) => i % Math.ceil(worst.length / MAX_TRACED) === 0);
   const culprits = sample.map((visit) => impactOnVisit(run, visit)?.fault.id);
   const traced = sample[culprits.indexOf(fault.id)];
   // A kill, a failed probe or a fault on a machine leaves no record on a request, so only the timing points to it.
   const witness = traced ?? (hasRival(run.history, fault, until) ? undefined : sample[culprits.indexOf(undefined)]);
   if (witness === undefined)
-    return { verdict: 'unclear', evidence: `${tally(fresh, during)}, but another fault or a command may be the cause.` };
+    return {
+      verdict: 'unclear',
+      evidence: `${tally(fresh, during)}, but another fault or a command may be the cause.`,
+    };
   const { url, status, error, took } = witness;
   const example = `${url} got ${status ?? error ?? 'a connection'} after ${span(took)}`;
   return { verdict: 'noticed', evidence: `${tally(fresh, during)}. For example, ${example}.` };

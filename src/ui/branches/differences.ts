@@ -1,6 +1,8 @@
 import { machineReady, podsOf, type PodView } from '../../observe/model/pods.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
 import type { Target } from '../../observe/model/target.ts';
+import { directoryOf } from '../../observe/selectors/directory.ts';
+import { includesPod } from '../../sim/faults/pod-target.ts';
 import type { World } from '../../observe/model/world.ts';
 
 /** The machines, components and pods of one world that are not the same in another. Uids, versions and times do not count. */
@@ -15,16 +17,28 @@ export function differences(shown: World, other: World): Target[] {
       const differs = (program: string): boolean => programIn(shown, host, program) !== programIn(other, host, program);
       return [...programs].filter(differs).map((program): Target => ({ kind: 'component', host, program }));
     });
+  const pods = new Set([...unmatched(podsOf(shown), podsOf(other)), ...victimsOnlyIn(shown, other)]);
   return [
     ...machines.map((host): Target => ({ kind: 'machine', host })),
     ...components,
-    ...unmatched(podsOf(shown), podsOf(other)).map(({ uid, key, node }): Target => ({
+    ...[...pods].map(({ uid, key, node }): Target => ({
       kind: 'pod',
       uid,
       key,
       host: node,
     })),
   ];
+}
+
+/** The Pods under a fault that the other world doesn't have. */
+function victimsOnlyIn(shown: World, other: World): PodView[] {
+  const shared = new Set([...other.faults.values()].map(({ command }) => command));
+  const scopes = [...shown.faults.values()].flatMap(({ command, scope }) => (shared.has(command) ? [] : (scope ?? [])));
+  if (scopes.length === 0) return [];
+  const directory = directoryOf(shown);
+  return podsOf(shown).filter(({ uid }) =>
+    scopes.some(({ target }) => includesPod(directory, target, directory.pod(uid))),
+  );
 }
 
 function machineIn(world: World, host: string): string {

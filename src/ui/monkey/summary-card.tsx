@@ -32,7 +32,9 @@ export function SummaryCard({ monkey, close }: { readonly monkey: FaultSpan; rea
   return (
     <Notices>
       <section className={keeping.card} aria-label="Chaos monkey summary">
-        <h2 role="status">The chaos monkey has stopped. {summary.headline}</h2>
+        <h2 className={css.title}>
+          <span role="status">The chaos monkey has stopped. {summary.headline}</span>
+        </h2>
         <button type="button" className={app.button} aria-label="Close the summary" onClick={close}>
           Close
         </button>

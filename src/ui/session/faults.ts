@@ -14,6 +14,8 @@ export interface FaultResult {
   readonly bad: boolean;
   /** The command has started or changed a fault that lasts. */
   readonly lasts?: boolean;
+  /** The command has stopped a chaos monkey, whose summary a toast would cover. */
+  readonly hasSummary?: boolean;
 }
 
 /** The toolbar is on the page, so a fault that lasts gets a chip. */
@@ -30,7 +32,9 @@ export async function injectFault({ state, trace }: RunStores, command: string):
     const { at } = await session.input(inputs.fault(command));
     const news = await faultNews(trace, at);
     const lasts = [...trace.getState().live.model.world.faults.values()].some((fault) => fault.at === at);
-    if (news !== '') return { text: news, bad: false, lasts };
+    const spans = trace.getState().live.model.history.faults.items;
+    const hasSummary = spans.some(({ fault, until }) => fault === 'monkey' && until === at);
+    if (news !== '') return { text: news, bad: false, lasts, hasSummary };
     // The page shows faults with a delay, so only the run knows whether something is broken.
     return command === 'heal all'
       ? { text: 'Nothing is broken', bad: false }
@@ -40,10 +44,11 @@ export async function injectFault({ state, trace }: RunStores, command: string):
   }
 }
 
-export function tellFault({ view }: RunStores, command: string, { text, bad, lasts }: FaultResult): void {
+export function tellFault({ view }: RunStores, command: string, { text, bad, lasts, hasSummary }: FaultResult): void {
   const showsCommand = !bad && !command.startsWith('heal') && isReadable(command);
   const shown = showsCommand ? `${text} (fault ${command})` : shownNames(text);
-  view.getState().set({ said: text, toast: lasts && useHasChips.getState() ? undefined : { text: shown, bad } });
+  const isShown = hasSummary === true || (lasts && useHasChips.getState());
+  view.getState().set({ said: text, toast: isShown ? undefined : { text: shown, bad } });
 }
 
 /** Resolves when the records of an instant have arrived, which contain the fault's result. */

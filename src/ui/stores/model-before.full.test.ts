@@ -8,7 +8,7 @@ import { cutBefore, modelBefore } from './model-before.ts';
 import { createModel, foldEvent, type Model } from './trace-store.ts';
 
 const events: TraceEvent[] = [];
-const times = { command: 0, fault: 0, heal: 0 };
+const times = { command: 0, fault: 0, heal: 0, latency: 0 };
 
 beforeAll(async () => {
   const onTrace = (more: readonly TraceEvent[]): void => more.forEach((event) => events.push(event));
@@ -24,6 +24,9 @@ beforeAll(async () => {
   times.heal = cluster.now;
   cluster.fault('heal all');
   await cluster.runFor(10 * SECOND);
+  times.latency = cluster.now;
+  cluster.fault('latency 1ms deploy/web');
+  await cluster.runFor(SECOND);
 }, 120_000);
 
 function fold(from: Micros, until: Micros, model: Model = createModel()): Model {
@@ -85,4 +88,10 @@ test('two moments differ in the machine that lost power and in its pod, and a mo
   const found = differences(after, before);
   expect(found.filter(({ kind }) => kind !== 'pod')).toEqual([{ kind: 'machine', host: 'worker-1' }]);
   expect(found).toContainEqual(expect.objectContaining({ key: expect.stringContaining('/pods/default/web-') }));
+});
+
+test('a Pod differs when only one world has a fault on it', () => {
+  const { journal } = fold(0, Infinity);
+  const found = differences(worldAt(journal, times.latency + 1), worldAt(journal, times.latency - 1));
+  expect(found).toEqual([expect.objectContaining({ key: expect.stringContaining('/pods/default/web-') })]);
 });
