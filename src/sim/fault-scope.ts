@@ -21,6 +21,20 @@ export interface FaultFacts {
   /** The word of its command that `resize` replaces, such as `3s` or `30%`. */
   readonly size?: string | undefined;
   readonly healsAt?: Micros | undefined;
+  readonly mystery?: Mystery | undefined;
+}
+
+/** The fault was picked from these answers by this seed, and the page hides which one it is. */
+export interface Mystery {
+  readonly seed: number;
+  readonly answers: readonly MysteryAnswer[];
+}
+
+export interface MysteryAnswer {
+  readonly command: string;
+  /** As a student names them: `Slow network`, `Service payments`. */
+  readonly label: string;
+  readonly target: string;
 }
 
 /** A fault on Pods has acted on a packet. The record has the packet's cause. */

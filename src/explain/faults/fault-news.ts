@@ -7,6 +7,7 @@ import { sentence } from '../../observe/selectors/words.ts';
 export function newsAt(history: History, world: World, at: Micros, isVeiled = false): string {
   const healed = history.faults.items.flatMap((span) => (span.until === at && span.healed ? [span.healed] : []));
   const begun = history.faults.items.filter((span) => span.at === at && span.healed === undefined);
+  if (begun.some(({ mystery }) => mystery)) return 'Something is broken. Name the fault in the mystery panel.';
   if (begun.length > 0) return begun.map(({ text }) => sentence(text)).join('. ');
   if (healed.length === 0) return '';
   // Each text describes the moment after its own heal, so the next heal of the same instant may outdate it.
@@ -22,5 +23,8 @@ function brokenNow(world: World): string[] {
   const off = [...world.machines.values()].filter(
     ({ name, state }) => state === 'off' && !faults.some(({ targets }) => targets.includes(name)),
   );
-  return [...faults.map(({ text }) => text), ...off.map(({ name }) => `${name} is off`)];
+  return [
+    ...faults.map(({ text, mystery }) => (mystery ? 'the mystery' : text)),
+    ...off.map(({ name }) => `${name} is off`),
+  ];
 }

@@ -138,8 +138,9 @@ function faultOf({
   scope,
   size,
   healsAt,
+  mystery,
 }: Of<'fault'>): FaultState {
-  return { id, command, text, targets, at, fault, scope, size, healsAt, ...(outage === undefined ? {} : { outage }) };
+  return { id, command, text, targets, at, fault, scope, size, healsAt, mystery, ...(outage && { outage }) };
 }
 
 function foldFile(world: World, { host, path, exists, at, cause }: Of<'file'>): Slice | undefined {

@@ -20,7 +20,7 @@ export function foldFault(history: Spans, event: Extract<TraceEvent, { kind: 'fa
     targets,
     cause,
     outage,
-    ...{ fault, scope, size, healsAt },
+    ...{ fault, scope, size, healsAt, mystery: event.mystery },
     ...(event.lasts === true ? {} : { until: at }),
   });
 }

@@ -80,6 +80,8 @@ export interface ActiveFault extends Lasting {
   readonly scope: Scope | undefined;
   /** Heals it when its duration is over. */
   readonly expiry: Scheduled | undefined;
+  /** Messages don't say what it is. */
+  readonly isSecret?: true;
 }
 
 /** The command cannot be carried out as written. */

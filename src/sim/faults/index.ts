@@ -26,6 +26,7 @@ import type { OfferedFault } from './on-map.ts';
 import { namesPods, type Scope } from './pod-target.ts';
 import type { Scene } from './scene.ts';
 import type { Micros } from '../env.ts';
+import type { Mystery } from '../fault-scope.ts';
 
 export { UsageError, type ActiveFault, type Fault, type Target } from './fault.ts';
 export type { Cut, Outage } from './outage.ts';
@@ -72,6 +73,7 @@ export interface ParsedFault {
   /** The word that `resize` replaces. */
   readonly size: string | undefined;
   readonly duration: Micros | undefined;
+  readonly mystery?: Mystery;
 }
 
 export function parseFault(command: string, scene: Scene): ParsedFault {
@@ -124,7 +126,7 @@ function onPods(fault: Fault<object>): Fault<object> {
 
 /** The answer to `fault` alone. */
 function listOfFaults(): string {
-  const lines = [...faults, monkeyFault, HEAL, RESIZE].map(
+  const lines = [...faults, monkeyFault, MYSTERY, HEAL, RESIZE].map(
     ({ name, label, summary }) => `  ${name.padEnd(17)}${label.padEnd(21)}${summary}`,
   );
   return `Faults (\`fault NAME\` shows how to use one, and \`for 30s\` at the end heals it after that time):\n${lines.join('\n')}`;
@@ -142,6 +144,13 @@ const RESIZE = {
   label: 'Resize',
   usage: 'resize <id> <size> [for <duration>]',
   summary: "changes an active fault's delay, share, rate or factor",
+};
+
+export const MYSTERY = {
+  name: 'mystery',
+  label: 'Mystery',
+  usage: 'mystery <seed> <fault> or <fault> [or …]',
+  summary: 'secretly injects one of several faults',
 };
 
 function faultNamed(name: string | undefined): Fault<object> | undefined {
@@ -196,6 +205,7 @@ export function resizeTarget(
   const [fault, other] = activeFaults(active, what);
   if (fault === undefined || other !== undefined)
     throw new UsageError(`several faults are called ${what}; use a number`);
+  if (fault.isSecret) throw new UsageError(`fault ${fault.id} is a mystery, so its size can't be changed`);
   const words = splitWords(fault.command);
   const sizes = faultNamed(fault.name)?.sizes;
   if (sizes === undefined) throw new UsageError(`fault ${fault.id} (${fault.command}) has no size`);
@@ -209,9 +219,9 @@ export function resizeTarget(
 
 function activeFaults(active: ReadonlyMap<string, ActiveFault>, what: string): ActiveFault[] {
   const all = [...active.values()];
-  const found = all.filter(({ id, name }) => id === what || name === what);
+  const found = all.filter(({ id, name, isSecret }) => id === what || (isSecret ? MYSTERY.name : name) === what);
   if (found.length > 0) return found;
-  const known = all.map(({ id, command: injected }) => `${id} (${injected})`).join(', ');
+  const known = all.map(({ id, command, isSecret }) => `${id} (${isSecret ? 'a mystery' : command})`).join(', ');
   throw new UsageError(`no active fault "${what}"; ${known === '' ? 'nothing is broken' : `active: ${known}`}`);
 }
 

@@ -12,6 +12,7 @@ import {
 import { calledIn, UsageError, type Injector } from '../faults/fault.ts';
 import { monkeyOf } from '../faults/monkey-id.ts';
 import { scopeName } from '../faults/pod-target.ts';
+import { parseMystery } from '../faults/mystery.ts';
 import { kill, signal } from './processes.ts';
 import { deliver, newCause, type Process, type World } from './world.ts';
 import type { Input } from '../session.ts';
@@ -102,10 +103,12 @@ function injectOrHeal(world: World, book: FaultBook, command: string): void {
     return;
   }
   const resize = resizeTarget(book.active, command);
-  const parsed = parseFault(resize?.command ?? command, world);
+  const secret = parseMystery(command, world);
+  const chosen = secret?.command ?? command;
+  const parsed = { ...parseFault(resize?.command ?? chosen, world), ...(secret && { mystery: secret.mystery }) };
   const healsAt = parsed.duration && world.now + parsed.duration;
   if (resize === undefined) {
-    inject(world, book, parsed, String(book.next), command, healsAt);
+    inject(world, book, parsed, String(book.next), chosen, healsAt);
     book.next++;
     return;
   }
@@ -116,7 +119,7 @@ function injectOrHeal(world: World, book: FaultBook, command: string): void {
 function inject(
   world: World,
   book: FaultBook,
-  { fault, args, scope, size }: ParsedFault,
+  { fault, args, scope, size, mystery }: ParsedFault,
   id: string,
   command: string,
   healsAt: Micros | undefined,
@@ -140,12 +143,22 @@ function inject(
   reviewFaults(world, book);
   if (lasting !== undefined) {
     const expiry = healsAt === undefined ? undefined : world.queue.schedule(healsAt, () => expire(world, book, id));
-    book.active.set(id, { id, name, command, text, targets, scope, expiry, ...lasting });
+    book.active.set(id, {
+      id,
+      name,
+      command,
+      text,
+      targets,
+      scope,
+      expiry,
+      ...(mystery && { isSecret: true }),
+      ...lasting,
+    });
   }
   const facts = { fault: name, ...(scope && { scope }), ...(size && { size }), ...(healsAt && { healsAt }) };
   const effects = { ...(lasting && { lasts: true as const }), ...(outage && { outage }) };
   const record = { kind: 'fault', id, command, state: 'injected', text, targets, ...facts, ...effects } as const;
-  world.trace.record('kernel', record, world.cause);
+  world.trace.record('kernel', { ...record, ...(mystery && { mystery }) }, world.cause);
 }
 
 function injectorOf(world: World, book: FaultBook, monkey: string): Injector {
@@ -204,6 +217,6 @@ function endFault(world: World, book: FaultBook, fault: ActiveFault, isResized =
 
 /** Throws a UsageError if the command would have no effect now. */
 export function checkFault(world: World, book: FaultBook, command: string): void {
-  if (healTargets(book.active, command) !== undefined) return;
+  if ((healTargets(book.active, command) ?? parseMystery(command, world)) !== undefined) return;
   describeFault(resizeTarget(book.active, command)?.command ?? command, world);
 }

@@ -5,6 +5,7 @@ import { useHidesCluster } from '../stores/guide.ts';
 import { OPENING } from '../examples/examples.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
 import { useDoubleClick } from '../inside/open.ts';
+import { useMystery } from '../mystery/current.ts';
 import { useHasMapPreview } from '../widgets/panes/frame-store.ts';
 import { useSelectionInView } from './selection-in-view.ts';
 import css from './stage.module.css';
@@ -13,6 +14,7 @@ const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsVi
 const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway);
 const TourDrawing = late(async () => (await import('../tour/drawings.tsx')).TourDrawing);
 const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
+const MysteryPanel = late(async () => (await import('../mystery/panel.tsx')).MysteryPanel);
 
 /** The picture of the cluster, by machines or by applications. The steps of an example stand above it. */
 export function Stage({
@@ -25,6 +27,7 @@ export function Stage({
 }): ReactNode {
   const mode = useView((view) => view.mode);
   const example = useView((view) => view.example);
+  const mystery = useMystery();
   const inside = useView((view) => view.inside?.view);
   const map = mode === 'apps' ? <AppsView /> : <ClusterMap tools={mapTools} />;
   const drawing = useView((view) => view.drawing);
@@ -40,7 +43,14 @@ export function Stage({
     );
   return (
     <div ref={stage} className={css.stage} hidden={isHidden && !isPreview} data-preview={isPreview || undefined}>
-      {example !== undefined && example.name !== OPENING.name && (
+      {mystery !== undefined && (
+        <div className={css.steps}>
+          <Boundary part="The mystery">
+            <MysteryPanel key={mystery.at} fault={mystery} />
+          </Boundary>
+        </div>
+      )}
+      {mystery === undefined && example !== undefined && example.name !== OPENING.name && (
         <div className={css.steps}>
           <Boundary part="The list of steps">
             <ExampleSteps {...example} />

@@ -8,6 +8,7 @@ import { takeOffer } from '../session/gateway.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
+import { useMysteryVeil } from '../mystery/current.ts';
 import { createPage, type Page } from '../session/page.ts';
 import { isLoadError, reportUnexpected } from '../session/problems.ts';
 import { PageContext, RunContext, useRunState } from '../session/use-run.ts';
@@ -60,6 +61,7 @@ export function Root({ page, children }: { readonly page: Page; readonly childre
   const shown = useStore(page.state, (state) => state.guest ?? page);
   const { run, opened, switched } = useStore(shown.state);
   const screen = useStore(page.state, (state) => state.screen);
+  useMysteryVeil(run);
   const content = run && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>;
   return (
     <PageContext value={shown}>
@@ -108,6 +110,7 @@ const wasReloaded = (): boolean =>
 async function openAddress(page: Page, previousUrl?: string): Promise<void> {
   try {
     const words = new URLSearchParams(location.hash.slice(1));
+    if (words.has('mystery')) return await (await import('../mystery/open-mystery.ts')).openMystery(page, words);
     if (words.has('exam'))
       return await (await import('../exam/open-exam.ts')).openExamAddress(page, words, previousUrl);
     const drill = words.get('drill');

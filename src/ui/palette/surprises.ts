@@ -1,4 +1,5 @@
 import type { Command, CommandContext } from '../commands/registry.ts';
+import { BREAK_SECRETLY } from '../mystery/mystery-command.ts';
 
 const hasMonkey = ({ run }: CommandContext): boolean =>
   [...run.trace.getState().live.model.world.faults.values()].some(({ fault }) => fault === 'monkey');
@@ -15,4 +16,4 @@ const MONKEY: Command = {
 };
 
 /** The commands that let Kubarium choose the fault. They end the fault menu. */
-export const SURPRISES: readonly Command[] = [MONKEY];
+export const SURPRISES: readonly Command[] = [MONKEY, BREAK_SECRETLY];

@@ -63,6 +63,10 @@ export interface ViewState {
   readonly namespaces: Readonly<Record<string, boolean>>;
   /** The example whose steps the page offers. `isReady`: its set-up has ended. */
   readonly example?: { readonly name: string; readonly isReady: boolean } | undefined;
+  /** The mystery that began at this time has been revealed. `guess`: the command of the user's answer, unless they gave up. */
+  readonly solved?: { readonly at: number; readonly guess?: string | undefined; readonly isClosed?: true };
+  /** The address's parameters started the mystery that began at this time. */
+  readonly linkedMystery?: { readonly at: number; readonly fragment: string };
   readonly selected?: Target | undefined;
   /** The focused target of fault keys. */
   readonly focused?: Target | undefined;
