@@ -100,6 +100,24 @@ it('says that a paused container is silent rather than that it returned an error
   );
 });
 
+it('leads from a Service without endpoints back to a kill, even after the containers have restarted', async () => {
+  await run.until(/^All is well/);
+  await inject('kill deploy/shop');
+  const named = new Set<string | undefined>();
+  for (let second = 0; second < 8; second++) {
+    await wait(1);
+    if (run.headline.bad) named.add(run.headline.origin?.command);
+  }
+  expect([...named]).toEqual(['kill deploy/shop']);
+  await wait(15);
+});
+
+it('names the chaos monkey, whose command a proof leaves out', async () => {
+  const command = 'monkey deploy/redis only pause seed 1';
+  await expectCause(command, /shop gives up on redis/);
+  expect(causeOf(run.headline)).toMatch(/^Cause: the chaos monkey \(redis-\S+ is paused, at /);
+});
+
 it('leads from a probe that checks a dependency back to the fault', async () => {
   await patchShop({ readinessProbe: { httpGet: { path: '/checkout', port: 80 }, periodSeconds: 2 } });
   await wait(15);
@@ -118,4 +136,17 @@ it('leads from an OOM kill back to the leak', async () => {
   const { details, origin } = asked(run, 'deployment payments');
   expect(origin?.command).toBe('memory-leak 50Mi/s deploy/payments');
   expect(details).toContain('It has a memory leak.');
+});
+
+it('leads from an autoscaler back to Slow CPU', async () => {
+  await run.type(
+    'kubectl set resources deployment redis --requests=cpu=10m',
+    'kubectl rollout status deployment/redis',
+  );
+  await run.type('kubectl autoscale deployment redis --cpu=80% --max=2', 'visit http://203.0.113.100/ every 200ms');
+  await inject('slow deploy/redis 100x');
+  await wait(60);
+  const { details, origin } = asked(run, 'horizontalpodautoscaler redis');
+  expect(origin?.command).toBe('slow deploy/redis 100x');
+  expect(details).toContain('Slow CPU makes the same work take more CPU time.');
 });

@@ -4,17 +4,16 @@ import { impactOnProbes } from '../../observe/diagnosis/fault-impact.ts';
 import { faultOnPod } from '../../observe/diagnosis/fault-victims.ts';
 import { ongoingHarm } from '../../observe/diagnosis/harm.ts';
 import { diagnoseMachineKill } from '../../observe/diagnosis/machine-memory.ts';
-import { processesOf } from '../../observe/diagnosis/overload.ts';
 import { statusesOf } from '../../observe/diagnosis/pod-report.ts';
 import { processOfContainer, type PodReason } from '../../observe/diagnosis/pod.ts';
 import { machineOfPod } from '../../observe/model/node-names.ts';
 import { mayHitPods, type FaultSpan } from '../../observe/model/spans.ts';
-import type { StoredObject } from '../../observe/model/world.ts';
+import type { ProcessState, StoredObject } from '../../observe/model/world.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
 import { sentence } from '../../observe/selectors/words.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
-import type { Micros } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { impactTexts, probeImpactText } from '../impact-texts.ts';
 import type { Answer } from './answer.ts';
 
@@ -23,7 +22,7 @@ export interface FaultEvidence {
   readonly says: string;
 }
 
-/** The fault that made a Pod fail its probes or run out of memory. */
+/** The fault that made a Pod fail its probes, killed it or used up its memory. */
 export function faultBehindPod(
   run: Observed,
   pod: Partial<Pod>,
@@ -31,34 +30,46 @@ export function faultBehindPod(
   at: Micros,
 ): FaultEvidence | undefined {
   if (!run.history.faults.items.some(mayHitPods)) return undefined;
-  if (kind === 'not-ready' || kind === 'probe-failed') {
-    const impact = impactOnProbes(run, pod, at);
-    return impact && { fault: impact.fault, says: probeImpactText(impact) };
-  }
-  return leakBehind(run, pod, at);
+  const impact = kind === 'not-ready' || kind === 'probe-failed' ? impactOnProbes(run, pod, at) : undefined;
+  if (impact !== undefined) return { fault: impact.fault, says: probeImpactText(impact) };
+  const exits = recentExits(run, pod, at);
+  const killer = run.history.faults.items.findLast(
+    ({ scope, outage }) => scope !== undefined && exits.some(({ id }) => outage?.ended?.includes(id)),
+  );
+  return killer ? { fault: killer, says: 'A fault killed its container.' } : leakBehind(run, pod, exits, at);
 }
 
-function leakBehind(run: Observed, pod: Partial<Pod>, now: Micros): FaultEvidence | undefined {
-  const kill = diagnoseMachineKill(run, pod, now);
-  const leaker = kill?.users.find((user) => faultOnPod(run, 'memory-leak', user.pod, kill.at))?.pod ?? pod;
-  const fault = memoryEnds(run, pod, now).flatMap((at) => faultOnPod(run, 'memory-leak', leaker, at) ?? [])[0];
-  const who = leaker.metadata?.uid === pod.metadata?.uid ? 'It' : `Its neighbour ${leaker.metadata?.name ?? ''}`;
-  return fault && { fault, says: `${who} has a memory leak.` };
-}
-
-/** The times at which the OOM killer or an eviction ended the Pod's current or previous containers. */
-function memoryEnds({ world }: Observed, pod: Partial<Pod>, now: Micros): Micros[] {
+function leakBehind(
+  run: Observed,
+  pod: Partial<Pod>,
+  exits: readonly ProcessState[],
+  now: Micros,
+): FaultEvidence | undefined {
   const isEvicted = pod.status?.reason === 'Evicted' && pod.status.message?.includes('memory') === true;
-  return [...processesOf(world, pod), ...earlierProcessesOf(world, pod)].flatMap((id) => {
-    const { state, since = now, outOfMemory } = world.processes.get(id) ?? {};
-    return state === 'exited' && since <= now && (outOfMemory || isEvicted) ? [since] : [];
+  const exit = exits.find(({ outOfMemory }) => outOfMemory !== undefined || isEvicted);
+  if (exit === undefined) return undefined;
+  const neighbours = diagnoseMachineKill(run, pod, now)?.users.map((user) => user.pod) ?? [];
+  for (const leaker of [pod, ...neighbours]) {
+    const fault = faultOnPod(run, 'memory-leak', leaker, exit.since);
+    const who = leaker === pod ? 'It' : `Its neighbour ${leaker.metadata?.name ?? ''}`;
+    if (fault !== undefined) return { fault, says: `${who} has a memory leak.` };
+  }
+  return undefined;
+}
+
+/** A container that has run for this long no longer suffers from its last exit. */
+const RECOVERED = 30 * SECOND;
+
+/** The processes of containers that have exited and aren't running again, or have only just restarted. */
+function recentExits({ world }: Observed, pod: Partial<Pod>, now: Micros): ProcessState[] {
+  const processOf = (id: string | undefined) => world.processes.get(processOfContainer(machineOfPod(world, pod), id));
+  return statusesOf(pod).flatMap(({ containerID, lastState }) => {
+    const current = processOf(containerID);
+    if (current?.state === 'exited' && current.since <= now) return current;
+    const isNew = now - (current?.startedAt ?? now) < RECOVERED;
+    return (isNew && processOf(lastState?.terminated?.containerID)) || [];
   });
 }
-
-const earlierProcessesOf = (world: Observed['world'], pod: Partial<Pod>): string[] =>
-  statusesOf(pod).map(({ lastState }) =>
-    processOfContainer(machineOfPod(world, pod), lastState?.terminated?.containerID),
-  );
 
 function podsBehind({ world }: Observed, stored: StoredObject): Partial<Pod>[] {
   const members = stored.key.startsWith(PREFIX.pods) ? [stored] : membersOf(world, stored.key);

@@ -36,7 +36,7 @@ export function causesOfPod(facts: Facts, pod: Partial<Pod>, at: Micros): Step[]
   const gap = heartbeatGapAt(facts, node, at);
   if (gap !== undefined) return stepsFor(facts.history, gap.cause);
   const reason = diagnosePod(facts.world, pod, facts.epoch + at);
-  const behind = faultBehindPod(facts, pod, reason, at);
+  const behind = reason.kind === 'terminating' ? undefined : faultBehindPod(facts, pod, reason, at);
   if (behind !== undefined) return stepsToFault(facts.history, behind.fault);
   switch (reason.kind) {
     case 'ready':

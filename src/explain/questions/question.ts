@@ -59,7 +59,7 @@ export interface Origin {
   readonly text: string;
   /** The working part of the typed line, or the fault's command. */
   readonly command: string;
-  /** What the command wrote, if its text doesn't show that. */
+  /** What the command wrote or broke, if its text doesn't show that. */
   readonly objects?: string;
   /** What the command did, for when it is too long to quote. */
   readonly summary?: string;

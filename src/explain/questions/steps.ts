@@ -87,7 +87,6 @@ export function originOf(history: History, steps: readonly Step[]): Origin | und
 export function originAt(history: History, cause: Cause): Origin {
   const { id, at } = cause;
   const action = withWorkingPart(asTyped(cause).action);
-  const objects = pipedObjectsOf(history, cause);
   const { does, code = does } = sentenceOf(action);
   const fault = history.faults.items.findLast((span) => span.cause === id);
   const monkey = fault && monkeyOf(fault.id);
@@ -96,8 +95,8 @@ export function originAt(history: History, cause: Cause): Origin {
   // A fault names a container by its ID, which is too long to show.
   const killed = action.by === 'fault' && action.fault === 'kill' && !fault?.scope && `kill ${action.targets.join()}`;
   const summary = killed || (fault && faultSummary(fault));
-  const label =
-    fault !== first && `${monkey === undefined ? '' : 'the chaos monkey, with '}${summary ?? fault?.command}`;
+  const label = monkey === undefined ? fault !== first && fault?.command : 'the chaos monkey';
+  const objects = monkey === undefined ? pipedObjectsOf(history, cause) : fault?.text;
   return {
     at,
     text: textOf(action),
@@ -117,10 +116,10 @@ const MAX_COMMAND = 44;
 
 /** `kubectl patch service web … (at 0:42)` */
 export function originText({ command, objects, summary, label, at }: Origin): string {
-  const line = command.replaceAll(/\s+/g, ' ');
+  const line = (label ?? command).replaceAll(/\s+/g, ' ');
   const short =
     line.length > MAX_COMMAND ? (summary ?? `${line.slice(0, MAX_COMMAND).replace(/(?: -\S*)* \S*$/, '')} …`) : line;
-  return `${label ?? short} (${objects === undefined ? '' : `${objects}, `}at ${duration(at)})`;
+  return `${short} (${objects === undefined ? '' : `${objects}, `}at ${duration(at)})`;
 }
 
 /** The part of an answer that names the action behind a bad state, or says that the run has no evidence of one. */

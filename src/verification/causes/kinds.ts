@@ -87,8 +87,8 @@ export const CAUSE_KINDS = {
 
 /** Faults on Pods have their own table, so that each seed keeps its kind. */
 export const POD_FAULT_KINDS = {
-  'slow-service': visits('fault latency 4s svc/web'),
-  'slow-call': visits('fault latency 4s deploy/front -> svc/web'),
+  'slow-service': visits('fault latency 6s svc/web'),
+  'slow-call': visits('fault latency 6s deploy/front -> svc/web'),
   'cut-call': visits('fault partition deploy/front -> svc/web'),
   'cut-workload': visits('fault partition deploy/front'),
   'lossy-workload': visits('fault loss 90% deploy/web'),
