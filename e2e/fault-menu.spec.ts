@@ -35,7 +35,7 @@ test("the menu begins with what fits the view, and leaves out the toolbar's faul
   await expect(entry('Slow network')).toHaveCount(0);
   await page.keyboard.press('Escape');
   await page.keyboard.press('5');
-  await expect(page.getByText(/^Return errors: /)).toBeVisible();
+  await expect(page.getByText(/^Return errors: click/)).toBeVisible();
   await page.keyboard.press('Escape');
 });
 
@@ -45,6 +45,10 @@ test('a typed fault gets a chip that counts down and changes its size, but no to
   await expect(page.getByText('(fault latency')).toHaveCount(0);
   await passTime(page, 10);
   await expect(chips()).toContainText('0:20 left');
+  const playhead = page.getByRole('slider', { name: 'playhead' });
+  for (let step = 0; step < 4; step++) await playhead.press('ArrowLeft');
+  await expect(chips()).toContainText('0:22 left');
+  await playhead.press('End');
 
   await chips()
     .getByRole('button', { name: /^Change/ })

@@ -8,6 +8,7 @@ type Section = readonly [heading: string, has: (onMap: OnMap) => boolean];
 
 const TRAFFIC: Section = ['Traffic of Pods and Services', ({ on }) => on.includes('call')];
 const PODS: Section = ['Pods and workloads', ({ on }) => on.includes('pods')];
+const APPS: Section = ['Pods and Services', ({ group }) => group === 'app'];
 const MACHINES: Section = ['Machines', ({ group }) => group === 'machine'];
 const LINKS: Section = ['Links between machines', ({ on }) => on.includes('link')];
 const PROCESSES: Section = ['Processes', ({ group }) => group === 'process'];
@@ -17,7 +18,7 @@ const CLOUD: Section = ['The cloud', ({ group }) => group === 'cloud'];
 /** A fault that can hit several kinds of target is listed under the first heading that fits. */
 const SECTIONS: Readonly<Record<Mode, readonly Section[]>> = {
   apps: [TRAFFIC, PODS, MACHINES, LINKS, DISKS, CLOUD],
-  machines: [MACHINES, LINKS, PROCESSES, DISKS, TRAFFIC, PODS, CLOUD],
+  machines: [MACHINES, LINKS, PROCESSES, DISKS, APPS, CLOUD],
 };
 
 const COMMON_FIRST = FAULTS.toSorted((a, b) => Number(b.common) - Number(a.common));
