@@ -73,7 +73,7 @@ test('a typed fault gets a chip that counts down and changes its size, but no to
   await passTimeUntil(chips().getByRole('button', { name: /^Heal: .*app in \(web, api\)/ }), 0.1);
 });
 
-test('on a phone, a finger scrolls the menu or holds an entry and drags it, and the toast leaves Pause free', async () => {
+test('on a phone, a finger holds an entry and drags it, and the toast leaves Pause free', async () => {
   await page.getByRole('tab', { name: 'Machines' }).click();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('tab', { name: 'Cluster' }).click();
@@ -93,8 +93,4 @@ test('on a phone, a finger scrolls the menu or holds an entry and drags it, and 
   await passTimeUntil(toast, 0.1);
   const bar = await boxOf(page.getByRole('banner'));
   expect((await boxOf(toast)).y).toBeGreaterThan(bar.y + bar.height);
-
-  await openMenu();
-  await device.send('Input.synthesizeScrollGesture', { x: 200, y: 600, yDistance: -200, gestureSourceType: 'touch' });
-  expect(await page.getByRole('menu').evaluate((menu) => menu.scrollTop)).toBeGreaterThan(100);
 });

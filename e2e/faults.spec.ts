@@ -86,7 +86,9 @@ test('the keyboard arms a fault, previews it on each stop and puts it there', as
     .or(page.getByRole('tab', { name: 'Reality' }))
     .focus();
   await page.keyboard.press('x');
-  await expect(page.getByText('Cut network: click a machine or a link (or ↓ and Enter), Esc to cancel')).toBeVisible();
+  await expect(
+    page.getByText('Cut network: click a machine, a link, a Pod or a workload (or ↓ and Enter), Esc to cancel'),
+  ).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await expect(page.locator('[data-target]:focus')).toHaveCount(1);
   await machine('worker-2').focus();

@@ -103,7 +103,7 @@ test('the runtime opens from the map, offers commands, and a process is killed b
   await expect(process('nginx').locator('code')).not.toHaveText(pid);
 
   await dropFault(cluster, 'kill', process('pause'));
-  await expect(page.getByText('the pause process of web is killed', { exact: true }).first()).toBeVisible();
+  await expect(page.getByText('The pause process of web is killed', { exact: true }).first()).toBeVisible();
   await passTime(page, 3);
-  await reader.hear(/Pod web has a new sandbox, because its pause process was killed/);
+  await reader.hear(/Pod web has a new sandbox, but container web is in CrashLoopBackOff/);
 });

@@ -54,10 +54,10 @@ function Chip({ fault }: { readonly fault: FaultState }): ReactNode {
   return (
     <div className={`${css.broken} ${css.chip}`}>
       <CommandButton command={heal} aria-label={heal.name}>
-        <span>{fault.text}</span>
         <div className={css.heal}>
           <TimeLeft until={fault.healsAt} /> <b>Heal</b>
-        </div>
+        </div>{' '}
+        <span>{fault.text}</span>
       </CommandButton>
       <CommandMenu
         label={`Change: ${fault.text}`}

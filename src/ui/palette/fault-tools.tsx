@@ -24,7 +24,8 @@ export function FaultTools(): ReactNode {
   // The invitation already says what to drag.
   const hasHint = !useIsFirstScreen() && !isPhone;
   const isTouch = useMediaQuery('(pointer: coarse)');
-  const mode = useView((view) => view.mode);
+  // Cutaways show processes, as the Machines view does.
+  const mode = useView((view) => (view.inside === undefined ? view.mode : 'machines'));
   const common = commonFaults(mode);
   const rare = showsAll ? FAULTS.filter((fault) => !common.includes(fault)) : [];
   const shown = isPhone ? [] : [...common, ...rare];

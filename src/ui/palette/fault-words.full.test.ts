@@ -2,6 +2,7 @@ import { afterEach, beforeAll, expect, test } from 'vitest';
 import { sceneOf } from '../../explain/faults/aim.ts';
 import { newsAt } from '../../explain/faults/fault-news.ts';
 import { Watched, workload, podSpec } from '../../explain/headline/watched.testing.ts';
+import { isReadable } from '../../observe/model/shown-names.ts';
 import { describeFault } from '../../sim/faults/index.ts';
 import { useGuide } from '../stores/guide.ts';
 import { completeLine } from '../terminal/complete.ts';
@@ -52,6 +53,11 @@ test.each([
   expect(describeFault(command, sceneOf(world))).toBe(text);
   await fault(command);
   expect(history.faults.items.at(-1)?.text).toBe(text);
+});
+
+test("a command with a container's ID isn't shown, wherever the ID is", () => {
+  const commands = [`slow ${processOf('web-0', 'main')} 20x`, 'slow pod/web-0 20x'];
+  expect(commands.map(isReadable)).toEqual([false, true]);
 });
 
 test.each([
