@@ -21,6 +21,7 @@ import css from './apps.module.css';
 import { Cards } from './cards.tsx';
 import { ControlStrip } from './control-strip.tsx';
 import { DetailsSwitch, useDetails } from './details.tsx';
+import { useEdgeScroll } from './edge-scroll.ts';
 import { Links } from './links.tsx';
 import { MachineColumn, Zones } from './machine-column.tsx';
 import { NamespaceFilter, SystemPods } from './namespace-filter.tsx';
@@ -68,6 +69,7 @@ function Grid({
 }): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const size = useSize(scroller);
+  useEdgeScroll(scroller);
   const isStacked = size.width < MIN_GRID_WIDTH;
   const details = useDetails();
   const marks = useFaultMarks();

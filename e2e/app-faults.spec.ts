@@ -1,0 +1,112 @@
+// Faults on Services, arrows and rows: by mouse, by keyboard and by finger.
+import AxeBuilder from '@axe-core/playwright';
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { boxOf, dropFault, openPaused, type Box, type ClusterPage } from './cluster-page.ts';
+import { passTime, passTimeUntil } from './session.ts';
+
+test.use({ hasTouch: true });
+
+const CENTRE = { x: 0.5, y: 0.5 };
+
+const service = ({ target }: ClusterPage, name: string) => target(`object:/registry/services/specs/default/${name}`);
+const marks = (page: Page) => page.getByRole('main').locator('[data-fault-mark]:visible');
+
+async function openExample(page: Page, name: string): Promise<ClusterPage> {
+  const cluster = await openPaused(page, `#example=${name}&controlPlanes=1&workers=2&placement=in-thread`);
+  await passTimeUntil(page.locator('[aria-label="example"][aria-busy="false"]'), 2);
+  await passTime(page, 2);
+  return cluster;
+}
+
+/** Waits until the status line blames the fault, checks its marks, and heals it. */
+async function expectCause(page: Page, command: string, badges: readonly string[]): Promise<void> {
+  await passTimeUntil(page.getByRole('region', { name: 'story' }).filter({ hasText: `Cause: ${command}` }), 2);
+  await expect(marks(page)).toContainText([...badges]);
+  await expect(page.locator('[data-failing]').first()).toBeAttached();
+  await page.getByRole('button', { name: /^Heal/ }).click();
+  await passTime(page, 3);
+  await expect(marks(page)).toHaveCount(0);
+}
+
+function middleOfArrow(page: Page, callee: string): Promise<Box> {
+  return page.locator(`[data-call-arrow="${callee}"] > [data-target]`).evaluate((line: SVGPathElement) => {
+    const { x, y } = line.getPointAtLength(line.getTotalLength() / 2).matrixTransform(line.getScreenCTM() ?? undefined);
+    return { x, y, width: 0, height: 0 };
+  });
+}
+
+async function becomePhone(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole('tab', { name: 'Cluster' }).tap();
+}
+
+/** Holds an entry of the menu, and carries it to the picture's lower edge until the target has scrolled into view. */
+async function dragByFinger(page: Page, label: string, onto: Locator): Promise<void> {
+  const device = await page.context().newCDPSession(page);
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: { x: number; y: number }[]) =>
+    device.send('Input.dispatchTouchEvent', { type, touchPoints });
+  const picture = page.locator('main > :has([data-stacked])');
+  await picture.evaluate((element) => element.scrollTo(0, 0));
+  const { y, height } = await boxOf(picture);
+  await page.getByRole('button', { name: 'More faults' }).tap();
+  const entry = page.getByRole('menuitem', { name: label }).first();
+  const from = await boxOf(entry);
+  await touch('touchStart', { x: from.x + 99, y: from.y + 9 });
+  await expect(entry).toHaveAttribute('data-held');
+  await touch('touchMove', { x: 200, y: y + height });
+  await expect(onto).toBeInViewport({ ratio: 1 });
+  await expect(async () => {
+    await touch('touchMove', { x: 200, y: y + height / 2 });
+    const to = await boxOf(onto);
+    const point = { x: to.x + to.width / 2, y: to.y + to.height / 2 };
+    await touch('touchMove', { ...point, y: Math.max(y + 10, Math.min(point.y, y + height - 10)) });
+    await expect(onto).toHaveAttribute('data-aimed', { timeout: 500 });
+    expect(await boxOf(onto)).toEqual(to);
+  }).toPass();
+  await touch('touchEnd');
+}
+
+test('a Service is slowed and an arrow is cut, and the status line names each cause', async ({ page }) => {
+  const cluster = await openExample(page, 'checkout');
+  const arrow = page.locator('[data-call-label="payments"]');
+  const cut = 'partition deploy/shop -> svc/payments';
+
+  await dropFault(cluster, 'power-off', page.locator('[data-pods]').first(), CENTRE);
+  await expect(page.getByText(/Power off needs a machine, not a Pod\. Drop it on worker-\d/).first()).toBeVisible();
+
+  await dropFault(cluster, 'latency', service(cluster, 'payments'), CENTRE);
+  await expectCause(page, 'latency 3s svc/payments', ['+3 s', '+3 s']);
+  await dropFault(cluster, 'partition', await middleOfArrow(page, 'payments'));
+  await expectCause(page, cut, ['cut']);
+
+  await test.step('by keyboard', async () => {
+    await page.getByRole('button', { name: /^Deployment.* shop$/ }).focus();
+    await page.keyboard.press('l');
+    await expect(service(cluster, 'redis')).toHaveAttribute('data-accepts');
+    await page.keyboard.press('ArrowDown');
+    await expect(page.getByRole('heading', { name: /^Slow network: shop → (payments|redis)$/ })).toBeVisible();
+    await page.keyboard.press('Enter');
+    await passTimeUntil(marks(page));
+    const { violations } = await new AxeBuilder({ page }).include('main').analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+    await expectCause(page, 'latency 3s deploy/shop -> svc/', ['+3 s']);
+  });
+
+  await becomePhone(page);
+  await dragByFinger(page, 'Slow network', service(cluster, 'payments'));
+  await expectCause(page, 'latency 3s svc/payments', ['+3 s']);
+  await dragByFinger(page, 'Cut network', arrow);
+  await expectCause(page, cut, ['cut']);
+});
+
+test('the canary returns errors, and the status line names the cause', async ({ page }) => {
+  const cluster = await openExample(page, 'canary');
+  await page.getByRole('button', { name: 'Split 50/50' }).click();
+  await passTime(page, 2);
+  await dropFault(cluster, 'http-error', service(cluster, 'shop-v2'), CENTRE);
+  await expectCause(page, 'http-error 503 30% svc/shop-v2', ['30% 503']);
+
+  await becomePhone(page);
+  await dragByFinger(page, 'Return errors', cluster.target('object:/registry/deployments/default/shop-v2'));
+  await expectCause(page, 'http-error 503 30% deploy/shop-v2', ['30% 503']);
+});
