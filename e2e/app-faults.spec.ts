@@ -75,7 +75,7 @@ test('a Service is slowed and an arrow is cut, and the status line names each ca
   await expect(page.getByText(/Power off needs a machine, not a Pod\. Drop it on worker-\d/).first()).toBeVisible();
 
   await dropFault(cluster, 'latency', service(cluster, 'payments'), CENTRE);
-  await expectCause(page, 'latency 3s svc/payments', ['+3 s', '+3 s']);
+  await expectCause(page, 'latency 3s svc/payments', ['+3 s']);
   await dropFault(cluster, 'partition', await middleOfArrow(page, 'payments'));
   await expectCause(page, cut, ['cut']);
 

@@ -87,7 +87,7 @@ test('the keyboard arms a fault, previews it on each stop and puts it there', as
     .focus();
   await page.keyboard.press('x');
   await expect(
-    page.getByText('Cut network: click a machine, a link, a Pod or a workload (or ↓ and Enter), Esc to cancel'),
+    page.getByText('Cut network: click a machine, a link or a Pod (or ↓ and Enter), Esc to cancel'),
   ).toBeVisible();
   await page.keyboard.press('ArrowDown');
   await expect(page.locator('[data-target]:focus')).toHaveCount(1);

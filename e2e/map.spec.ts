@@ -362,7 +362,7 @@ test('a dragged Pod leaves its machine in place, and offers what does work', asy
 
 test('a fault that is dropped on nothing says what it needs', async () => {
   await dropFault(cluster, 'partition', await boxOf(map().getByRole('heading', { name: 'Outside' })));
-  await expect(page.getByText('Nothing is there. Cut network needs a machine or a link.').first()).toBeVisible();
+  await expect(page.getByText('Nothing is there. Cut network needs a machine, a link or a Pod.').first()).toBeVisible();
 });
 
 test('Reality shows what runs, although the API has forgotten it; Belief shows the API', async () => {

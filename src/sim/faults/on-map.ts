@@ -13,9 +13,17 @@ const KINDS: Readonly<Record<TargetKind, readonly string[]>> = {
   call: ['an arrow'],
 };
 
-/** `a machine, a component or a Pod`. `hidden`: the kinds that the current view doesn't draw. */
-export function acceptedBy({ onMap }: OfferedFault, hidden: readonly TargetKind[] = []): string {
-  const kinds = onMap.on.flatMap((kind) => (hidden.includes(kind) ? [] : KINDS[kind]));
+type View = 'machines' | 'apps';
+
+/** Where a view draws less than that. */
+const DRAWN: Readonly<Record<View, Partial<typeof KINDS>>> = {
+  machines: { pods: ['a Pod'], service: [], call: [] },
+  apps: { process: [], link: [] },
+};
+
+/** `a machine, a component or a Pod`. With a view, only the targets that it draws. */
+export function acceptedBy({ onMap }: OfferedFault, view?: View): string {
+  const kinds = onMap.on.flatMap((kind) => (view && DRAWN[view][kind]) ?? KINDS[kind]);
   return [kinds.slice(0, -1).join(', '), ...kinds.slice(-1)].filter((part) => part !== '').join(' or ');
 }
 

@@ -94,7 +94,7 @@ function Grid({
   );
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
   // A component knows objects. It does not see the traffic.
-  const calls = belief ? [] : callsOf(world, apps, lookup);
+  const calls = belief ? [] : callsOf(world, apps, lookup, marks);
   const large = isPresent ? arrangeLarge({ apps, calls, columns, hasWaitingPods }, size, maxScale) : undefined;
   const {
     lanes,

@@ -34,8 +34,8 @@ export interface Call {
 const FAILURE_LASTS: Micros = 2 * MINUTE;
 
 /** The calls between the shown applications, from the connections of their pods. */
-export function callsOf(world: World, apps: Apps, failedLookup?: Dial): Call[] {
-  const callOf = callReader(apps);
+export function callsOf(world: World, apps: Apps, failedLookup?: Dial, marks: readonly FaultMark[] = []): Call[] {
+  const callOf = callReader(apps, marks);
   const calls = new Map<string, Call>();
   for (const dial of [...world.calls.values(), ...(failedLookup ? [failedLookup] : [])]) {
     const call = dial.result !== 'open' && world.now - dial.at > FAILURE_LASTS ? undefined : callOf(dial);
@@ -50,18 +50,26 @@ const keyOf = (end: { readonly row: Row; readonly pod: AppPod } | undefined): st
 
 const uidsOf = (row: Row | undefined): string[] => (row === undefined ? [] : podsOfRow(row).map(({ uid }) => uid));
 
-function callReader({ rows, services }: Apps): (dial: Dial) => Call | undefined {
+function callReader(
+  { rows, services, objects }: Apps,
+  marks: readonly FaultMark[] = [],
+): (dial: Dial) => Call | undefined {
   const pods = rows.flatMap((row) => podsOfRow(row).map((pod) => ({ row, pod })));
   const byRevision = new Map(pods.map((one) => [one.pod.revision, one]));
   const byUid = new Map(pods.map((one) => [one.pod.uid, one]));
   const byAddress = new Map(services.map((service) => [service.clusterIp, service]));
+  const successorOf = (revision: string) => {
+    const owner = objects('replicasets').find(({ uid }) => uid === revision)?.owner;
+    return pods.find(({ row }) => row.id === owner?.uid);
+  };
   return (dial) => {
-    const caller = byRevision.get(dial.revision);
+    // A fault can keep a new revision from ever connecting, so the old revision's call stays for as long as the fault does.
+    const caller = byRevision.get(dial.revision) ?? (marks.length > 0 ? successorOf(dial.revision) : undefined);
     const service = byAddress.get(dial.dialled.replace(/:\d+$/, ''));
     const callee = byUid.get(dial.callee ?? '');
     const [to, row] = service === undefined ? [callee?.row.id, callee?.row.id] : [service.id, service.row];
     if (caller === undefined || to === undefined || row === undefined || dial.callee === dial.caller) return undefined;
-    return {
+    const call: Call = {
       id: `call ${caller.row.id} ${to}`,
       from: caller.row,
       to,
@@ -76,6 +84,7 @@ function callReader({ rows, services }: Apps): (dial: Dial) => Call | undefined 
       callees: service === undefined ? uidsOf(callee?.row) : [...service.endpoints],
       dial,
     };
+    return byRevision.has(dial.revision) || marksOnCall(marks, call).length > 0 ? call : undefined;
   };
 }
 

@@ -109,6 +109,18 @@ it('shows no call to a paused Pod as a success', async () => {
   expect(calls.filter(({ failed, isWaiting }) => !failed && !isWaiting)).toEqual([]);
 });
 
+it('keeps a faulty arrow when a new revision never gets a connection', async () => {
+  await run.type(
+    'fault latency 3s deploy/web -> svc/api',
+    'kubectl set env deployment/web NEW=1',
+    'kubectl rollout status deployment/web',
+    'kubectl delete pods -l app=web --force',
+    'sleep 5',
+  );
+  const { world } = run.model;
+  expect(callsOf(world, apps(), undefined, faultMarksOf(world)).map(({ name }) => name)).toEqual(['api']);
+});
+
 it('leaks slowly enough to watch, and predicts when the limit is reached', async () => {
   const seconds = Number(/128Mi limit in about (\d+) s/.exec(preview('memory-leak', API_ROW).lines.join(' '))?.[1]);
   expect(seconds).toBeGreaterThanOrEqual(30);

@@ -166,10 +166,13 @@ function CallLink({ call, ruler, lane, rank }: CallProps): ReactNode {
   const [x = 0, y = 0] = barred.at(-1) ?? [];
   const isBarred = useVeil() !== 'exercise' && barred.length > 0;
   const arm = ruler.em * 0.5;
-  const marks = marksOnCall(useFaultMarks(), call);
+  const faults = useFaultMarks();
+  const marks = marksOnCall(faults, call);
   const isFaulty = marks.length > 0 || call.dial.result === 'lost' || call.dial.result === 'refused';
   const isAtEnd = !ruler.hasDirectCalls;
   const [left, top] = isAtEnd ? [open.at(-2)?.[0] ?? 0, ruler.anchor(call.to)?.top ?? 0] : along(open, 0.5);
+  // The Service's card is right beside the label, and already shows its own faults.
+  const badges = marks.filter(({ id }) => !isAtEnd || !marksOnObject(faults, call.to).some((own) => own.id === id));
   const drop = useDropTarget(call.target);
   return (
     <>
@@ -192,15 +195,15 @@ function CallLink({ call, ruler, lane, rank }: CallProps): ReactNode {
       {open.length > 0 && (
         <span
           className={css.label}
-          style={{ left, top: top - (isAtEnd ? rank * 1.4 * ruler.em : 0) }}
+          style={{ left, top: top - (isAtEnd ? rank * 1.4 * ruler.em : 0), ...{ '--room': `${left}px` } }}
           data-at-end={isAtEnd || undefined}
           data-straight={open.length === 2 || undefined}
           data-call-label={call.name}
           aria-hidden="true"
           {...drop}
         >
-          <FaultBadges marks={marks} />
-          {marks.length === 0 && (
+          <FaultBadges marks={badges} />
+          {badges.length === 0 && (
             <i className={css.handle} translate="no">
               {call.from.name} → {call.name}
             </i>

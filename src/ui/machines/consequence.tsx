@@ -1,10 +1,9 @@
 import { Suspense, useEffect, useEffectEvent, type CSSProperties, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
-import { acceptedBy } from '../../sim/faults/index.ts';
 import { useInvites } from '../examples/opening.ts';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
-import { disarm } from '../palette/fault-drag.ts';
+import { acceptedIn, disarm } from '../palette/fault-drag.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
@@ -44,8 +43,7 @@ export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | n
 
 function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
   const { label } = fault;
-  const isApps = useView(({ mode, inside }) => mode === 'apps' && inside === undefined);
-  const accepts = acceptedBy(fault.described, isApps ? ['process', 'link'] : ['service', 'call']) || fault.accepts;
+  const accepts = useView((view) => acceptedIn(view, fault));
   useEffect(() => announce(`${label}: the arrow keys choose ${accepts}, and Escape cancels.`), [label, accepts]);
   const run = useRun();
   if (useIsPhone())

@@ -1,9 +1,10 @@
 import type { Press } from '../commands/registry.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { aimAt, type Aim } from '../../explain/faults/aim.ts';
+import { acceptedBy } from '../../sim/faults/index.ts';
 import type { Run } from '../session/run.ts';
 import type { Target } from '../../observe/model/target.ts';
-import { targetId, type Drag } from '../stores/view-store.ts';
+import { targetId, type Drag, type ViewState } from '../stores/view-store.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
 import { trackDrag } from './pointer-drag.ts';
 
@@ -41,11 +42,16 @@ export function disarm(run: Run): void {
   run.view.getState().set({ armed: undefined, drag: undefined });
 }
 
+/** The targets that the current view offers for a fault, such as `a machine, a link or a Pod`. */
+export function acceptedIn({ mode, inside }: ViewState, fault: FaultKind): string {
+  return acceptedBy(fault.described, inside === undefined ? mode : 'machines') || fault.accepts;
+}
+
 /** Applies a fault to a target, or explains why it is impossible. */
 export function applyFault(run: Run, name: string, target: Target | undefined): void {
   const fault = faultKind(name);
   if (fault === undefined) return;
-  const missed: Aim = { reason: `Nothing is there. ${fault.label} needs ${fault.accepts}.` };
+  const missed: Aim = { reason: `Nothing is there. ${fault.label} needs ${acceptedIn(run.view.getState(), fault)}.` };
   const { world } = run.trace.getState().model;
   const aim = target === undefined ? missed : aimAt(world, fault, victimOf(fault, target));
   if (aim.command === undefined) {
