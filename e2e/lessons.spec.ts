@@ -422,3 +422,15 @@ test('a foreign lesson runs no code, sends no request, and gets no gateway', asy
   expect(await page.title()).not.toBe('1');
   expect(lesson.problems).toEqual([]);
 });
+
+test('a fault that is dragged onto a Service meets a lesson’s goal', async ({ page }) => {
+  const lesson = new LessonPage(page);
+  await lesson.open('spreading-failure');
+  await lesson.answer('It stops loading altogether.');
+  const target = (id: string) => page.locator(`[data-target="${id}"]`);
+  const payments = target('object:/registry/services/specs/default/payments');
+  await dropFault({ page, terminal: lesson.terminal, target }, 'partition', payments, { x: 0.5, y: 0.5 });
+  await lesson.skipToResult();
+  await expect(lesson.panel).toContainText('That is right.');
+  expect(lesson.problems).toEqual([]);
+});
