@@ -38,7 +38,7 @@ describe('a killed process', { timeout: 60_000 }, () => {
     expect(followsLoss(run.model.world, sandbox(), process)).toMatch(forecast);
     run.cluster.fault(`kill ${sandbox()[process].id}`);
     await run.until(/has a new sandbox.*Its containers restarted/);
-    expect(why().origin?.text).toMatch(new RegExp(`^you killed .*${process} on worker-1`));
+    expect(why().origin?.text).toMatch(new RegExp(`^you killed .*${process} process of site-`));
     await run.cluster.runFor(2 * SECOND);
     const { podIP, containerStatuses } = pod().status;
     expect(run.text).toContain(`changed from ${before} to ${podIP}`);
