@@ -30,10 +30,12 @@ export function differences(shown: World, other: World): Target[] {
   ];
 }
 
-/** The Pods under a fault that the other world doesn't have. */
+/** The Pods under a fault that the other world doesn't have. An outline would give a mystery away. */
 function victimsOnlyIn(shown: World, other: World): PodView[] {
   const shared = new Set([...other.faults.values()].map(({ command }) => command));
-  const scopes = [...shown.faults.values()].flatMap(({ command, scope }) => (shared.has(command) ? [] : (scope ?? [])));
+  const scopes = [...shown.faults.values()].flatMap(({ command, scope, mystery }) =>
+    shared.has(command) || mystery !== undefined ? [] : (scope ?? []),
+  );
   if (scopes.length === 0) return [];
   const directory = directoryOf(shown);
   return podsOf(shown).filter(({ uid }) =>
