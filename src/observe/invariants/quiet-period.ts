@@ -24,7 +24,8 @@ export class QuietPeriod implements Exemption {
     if (event.kind === 'process' && CONTROLLER_PATH.includes(event.program)) this.#lastRestartAt = event.at;
     if (event.kind !== 'fault') return;
     this.#lastFaultAt = event.at;
-    if (event.state === 'injected' && !event.command.startsWith('kill')) this.#active.set(event.id, event.command);
+    const shown = event.mystery ? `mystery ${event.mystery.seed}` : event.command;
+    if (event.state === 'injected' && !event.command.startsWith('kill')) this.#active.set(event.id, shown);
     if (event.state === 'healed' || event.command.startsWith('power-on')) this.#active.delete(event.id);
   }
 

@@ -36,7 +36,8 @@ interface Props {
 /** The large sentence under the map. */
 export function HeadlineBar({ children, canInvite = false, tools }: Props): ReactNode {
   const { headline, moment, read } = useHeadline();
-  const outcome = useOutcome(moment, useHasTriedOpening() && canInvite);
+  const hidesFaults = useVeil() === 'exercise';
+  const outcome = useOutcome(moment, useHasTriedOpening() && canInvite && !hidesFaults);
   const shown = leavesRoomForOutcome(headline, moment) ? outcome : undefined;
   const isFinal = outcome !== undefined && !outcome.awaitsEviction && !outcome.isOngoing;
   // Until there is nothing more to wait for, the answer only leads the status line. Then it replaces it.

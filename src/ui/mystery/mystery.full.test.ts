@@ -6,6 +6,7 @@ import { newsAt } from '../../explain/faults/fault-news.ts';
 import { hasSeenAllWorkloads, mysteryAnswers } from '../../explain/mystery/answers.ts';
 import { evidenceOf } from '../../explain/mystery/evidence.ts';
 import { must } from '../../lib/assert.ts';
+import { invariants } from '../../observe/invariants/index.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { mysteryCommand } from '../../sim/faults/mystery.ts';
 import { exampleNamed, setUpCommands, visitCommands } from '../examples/examples.ts';
@@ -65,12 +66,14 @@ it('gives each answer evidence that fits no other', async () => {
   }
 });
 
-it('keeps the fault out of the news and the terminal’s errors', async () => {
+it('keeps the fault out of the news, the checks and the terminal’s errors', async () => {
   cluster.fault(mysteryCommand(7, mysteryAnswers(model, 7)));
   await cluster.runFor(SECOND);
   const { id, at, command, mystery } = lastFault();
   expect(mystery?.answers.map((answer) => answer.command)).toContain(command);
   expect(newsAt(model.history, model.world, at)).toMatch(/^Something is broken\./);
+  const exemptions = invariants.flatMap(({ name }) => model.checks.exemptionsOf(name, cluster.now));
+  expect(exemptions).toContain('Controllers may be slow after “mystery 7”.');
   expect(await type('fault heal x')).toContain(`active: ${id} (a mystery)`);
   expect(await type(`fault resize ${id} 1s`)).toContain('is a mystery');
   await type('fault heal mystery');

@@ -94,9 +94,9 @@ function Question({ fault }: Props): ReactNode {
 }
 
 function verdictOf(truth: MysteryAnswer | undefined, guess: MysteryAnswer | undefined): string {
-  if (guess === undefined) return 'The solution:';
+  if (guess === undefined) return 'Revealed.';
   if (guess === truth) return 'Correct!';
-  if (guess.label === truth?.label) return `Right fault, but not at ${guess.target}.`;
+  if (guess.label === truth?.label) return `Right fault, but not on ${guess.target}.`;
   return guess.target === truth?.target ? `Right target, but not ${guess.label}.` : 'Not this time.';
 }
 
@@ -117,7 +117,7 @@ function Solution({ fault, guess, isActive }: SolutionProps): ReactNode {
         <h2 ref={useFocusIfLost()} tabIndex={-1} className={css.text}>
           {verdictOf(truth, answerOf(guess))}{' '}
           <span>
-            It was {truth?.label} at {truth?.target}.
+            The fault was {truth?.label} on {truth?.target}.
           </span>
         </h2>
         {isActive && !isReadOnly && (
