@@ -61,6 +61,7 @@ test("a command with a container's ID isn't shown, wherever the ID is", () => {
 });
 
 test.each([
+  ['fault m', ['memory-leak', 'monkey']],
   ['fault http-error 503 3', ['30%']],
   ['fault latency 3s s', ['sts/', 'svc/']],
   ['fault latency 3s statefulset/', ['statefulset/pair', 'statefulset/web']],

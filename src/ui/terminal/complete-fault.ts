@@ -14,7 +14,7 @@ const faultNamed = (name: string | undefined): Fault<object> | undefined => faul
 export function faultCandidates(words: readonly string[], world: World): readonly string[] {
   const [verb, ...args] = words.slice(0, -1);
   const active = currentVeil() === 'exercise' ? [] : [...world.faults.values()];
-  if (verb === undefined) return [...faults.map(({ name }) => name), 'heal', 'resize'];
+  if (verb === undefined) return [...faults.map(({ name }) => name), 'heal', 'monkey', 'resize'];
   if (args.includes('for')) return args.at(-1) === 'for' ? DURATIONS : [];
   if (verb === 'heal') return args.length > 0 ? [] : ['all', ...active.flatMap(({ id, fault }) => [id, fault ?? id])];
   if (verb === 'resize') {
