@@ -34,6 +34,7 @@ beforeAll(async () => {
   await run.type(
     'docker push storefront/images/shop-1.1.yaml; docker push storefront/images/payments-1.0.yaml',
     'kubectl apply -f storefront/checkout.yaml',
+    'kubectl run client --image=nginx',
   );
   await run.until(/^All is well. Load balancer .* 3 Pods/, 90);
 });
@@ -128,8 +129,21 @@ it('leads from a probe that checks a dependency back to the fault', async () => 
   expect(['service shop', 'deployment shop'].map(blamed)).toEqual(Array(2).fill('latency 2s svc/payments'));
 });
 
+it.each([
+  ['latency 3s pod/client -> svc/payments', /couldn't connect/],
+  ['dns-error pod/client', /couldn't resolve the name payments/],
+])('explains a command that fails with %s, until the heal', async (command, text) => {
+  await run.type('visit stop');
+  await run.until(/^All is well/, 90);
+  await inject(command);
+  await run.cluster.type('kubectl exec client -- curl -m 2 payments');
+  expect((await run.until(text)).origin?.command).toBe(command);
+  await inject('heal all');
+  expect(run.text).not.toMatch(text);
+});
+
 it('leads from an OOM kill back to the leak', async () => {
-  await run.type('visit stop', 'kubectl set resources deployment payments --limits=memory=200Mi');
+  await run.type('kubectl set resources deployment payments --limits=memory=200Mi');
   await run.type('kubectl rollout status deployment/payments');
   await inject('memory-leak 50Mi/s deploy/payments');
   await wait(15);

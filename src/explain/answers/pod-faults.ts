@@ -32,7 +32,15 @@ export function faultBehindPod(
   if (!run.history.faults.items.some(mayHitPods)) return undefined;
   const impact = kind === 'not-ready' || kind === 'probe-failed' ? impactOnProbes(run, pod, at) : undefined;
   if (impact !== undefined) return { fault: impact.fault, says: probeImpactText(impact) };
-  const exits = recentExits(run, pod, at);
+  return faultBehindExit(run, pod, at, RECOVERED);
+}
+
+/** A Pod's warnings and restart count outlast its failure. */
+export const faultBehindWarnings = (run: Observed, pod: Partial<Pod>): FaultSpan | undefined =>
+  (impactOnProbes(run, pod, run.world.now) ?? faultBehindExit(run, pod, run.world.now, Infinity))?.fault;
+
+function faultBehindExit(run: Observed, pod: Partial<Pod>, at: Micros, maxAge: Micros): FaultEvidence | undefined {
+  const exits = recentExits(run, pod, at, maxAge);
   const killer = run.history.faults.items.findLast(
     ({ scope, outage }) => scope !== undefined && exits.some(({ id }) => outage?.ended?.includes(id)),
   );
@@ -61,12 +69,12 @@ function leakBehind(
 const RECOVERED = 30 * SECOND;
 
 /** The processes of containers that have exited and aren't running again, or have only just restarted. */
-function recentExits({ world }: Observed, pod: Partial<Pod>, now: Micros): ProcessState[] {
+function recentExits({ world }: Observed, pod: Partial<Pod>, now: Micros, maxAge: Micros): ProcessState[] {
   const processOf = (id: string | undefined) => world.processes.get(processOfContainer(machineOfPod(world, pod), id));
   return statusesOf(pod).flatMap(({ containerID, lastState }) => {
     const current = processOf(containerID);
     if (current?.state === 'exited' && current.since <= now) return current;
-    const isNew = now - (current?.startedAt ?? now) < RECOVERED;
+    const isNew = now - (current?.startedAt ?? now) < maxAge;
     return (isNew && processOf(lastState?.terminated?.containerID)) || [];
   });
 }

@@ -7,7 +7,6 @@ import { containerProblemOf } from '../../observe/diagnosis/pod-report.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
 import { newestEvent } from '../../observe/selectors/warnings.ts';
 import { refusalOf } from '../../observe/diagnosis/connection.ts';
-import { impactOnProbes } from '../../observe/diagnosis/fault-impact.ts';
 import { firstOverload } from '../../observe/diagnosis/overload.ts';
 import { diagnosePod } from '../../observe/diagnosis/pod.ts';
 import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
@@ -18,6 +17,7 @@ import { membersOf } from '../../observe/selectors/members.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { backendsOf } from '../answers/ingress.ts';
 import { isHeldUp } from '../answers/pod.ts';
+import { faultBehindWarnings } from '../answers/pod-faults.ts';
 import { lastDecision, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import { stepsToFault } from '../questions/steps.ts';
@@ -39,9 +39,9 @@ export function causesOfObject(facts: Facts, stored: StoredObject): Step[] | und
   if (resource === 'pods') {
     const causes = causesOfPod(facts, readAs('pods', stored), world.now);
     if (causes.length > 0) return causes;
-    // A Pod's warnings about its probes outlast their failure.
-    const probes = impactOnProbes(facts, readAs('pods', stored), world.now);
-    return causesOfQueue(facts, [stored]) ?? stepsToFault(facts.history, probes?.fault);
+    return (
+      causesOfQueue(facts, [stored]) ?? stepsToFault(facts.history, faultBehindWarnings(facts, readAs('pods', stored)))
+    );
   }
   if (resource === 'services') {
     const reason = diagnoseService(facts, { namespace, name });

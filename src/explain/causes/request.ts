@@ -3,6 +3,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import { diagnoseConnection, endpointAt, isolates, type Direction } from '../../observe/diagnosis/connection.ts';
 import type { Delay } from '../../observe/diagnosis/delay.ts';
+import { delayOfHandshake } from '../../observe/diagnosis/fault-impact.ts';
 import { routeOf } from '../../observe/diagnosis/ingress-route.ts';
 import type { DnsOutage, FailedLookup } from '../../observe/diagnosis/name-servers.ts';
 import type { RequestDiagnosis } from '../../observe/diagnosis/request.ts';
@@ -162,6 +163,8 @@ export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseCo
     case 'policy':
       return causesOfPolicy(facts, reason, at);
     default: {
+      const delayed = reason.kind === 'timeout' ? stepsToFault(facts.history, delayOfHandshake(facts, trip)) : [];
+      if (delayed.length > 0) return delayed;
       const pod = podAt(facts, reason.pod, failedAt);
       if (pod === undefined)
         return orElse(faultOn(facts, trip.path.at(-1) ?? '', at, failedAt), () => causesOfWrongAddress(String(port)));

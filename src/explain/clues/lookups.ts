@@ -64,7 +64,7 @@ function injectedFailure({ history }: Facts, pod: Partial<Pod>, { at, cause }: L
   const hit = between(history.faultHits, at - MAX_LOOKUP, at).findLast(
     ({ client, effect, connection, cause: own }) =>
       client === pod.metadata?.uid &&
-      own === cause &&
+      own === (cause ?? own) &&
       (effect === 'dns-error' || (effect === 'drop' && connection.startsWith('udp '))),
   );
   const fault = hit && faultAt(history, hit.fault, hit.at);

@@ -20,6 +20,7 @@ import type { Facts } from '../questions/question.ts';
 import { state } from '../questions/state.ts';
 import { connectionTexts } from '../request-reasons.ts';
 import { subjectOf } from '../subject.ts';
+import type { Step } from '../why.ts';
 import { callerText, kubeconfigOf, processText, type Verdict } from './verdict.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 
@@ -70,7 +71,7 @@ export function ofDial(facts: Facts, failure: CommandFailure, trip: Trip): Verdi
   if (failure.isOnward && port === Ports.kubelet)
     clues.unshift(...wrongNodeAddress(facts, partsOfAddress(trip.dialled).ip, failure.at));
   if (isWrongAddress) clues.push({ says: `The address comes from the kubeconfig ${kubeconfig.text}.` });
-  const isOutdated = isRewritten || hasChanged(facts, failure, reason);
+  const isOutdated = isRewritten || hasChanged(facts, failure, reason) || isHealed(facts, causes);
   return { says, clues, isHidden: reason.kind === 'rule' || isWrongAddress, isOutdated };
 }
 
@@ -149,8 +150,12 @@ export function ofLookup(facts: Facts, failure: CommandFailure, note: LookupNote
   const why = whyLookupFailed(facts, pod, lookup);
   const result = { says: `Its query to ${note.server} ${LOOKUP_RESULTS[note.result]}.` };
   if (note.result === 'unknown') return why && { says, clues: [why] };
-  return { says, clues: [...(why ? [why] : []), result, ...dnsClues(facts)] };
+  return { says, clues: [...(why ? [why] : []), result, ...dnsClues(facts)], isOutdated: isHealed(facts, why?.causes) };
 }
+
+/** The steps start with a fault on Pods that has ended since. */
+const isHealed = ({ world, history }: Facts, [first]: readonly Step[] = []): boolean =>
+  history.faults.items.some(({ id, cause, scope }) => scope && cause === first?.key && !world.faults.has(id));
 
 export function ofResponse(
   facts: Facts,

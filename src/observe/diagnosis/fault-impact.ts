@@ -7,6 +7,7 @@ import { podOfProcess } from '../model/fold-traffic.ts';
 import type { Message, VisitRecord } from '../model/history.ts';
 import { between } from '../model/ring.ts';
 import { faultAt, mayHitPods, type FaultSpan } from '../model/spans.ts';
+import type { Trip } from '../model/trips.ts';
 import { objectAt, type Observed } from '../model/writes.ts';
 import { diagnoseDelay } from './delay.ts';
 import { faultOnProcess } from './fault-victims.ts';
@@ -103,6 +104,16 @@ function largestDelay(hits: readonly FaultHit[], took: Micros, fits = (_: FaultH
     hits.reduce((sum, hit) => sum + (hit.fault === fault ? (hit.delay ?? 0) : 0), 0);
   const largest = hits.filter((hit) => hit.effect === 'delay' && fits(hit)).sort((a, b) => total(b) - total(a))[0];
   return largest && total(largest) >= Math.max(MIN_WAIT, took / 2) ? largest : undefined;
+}
+
+/** The fault whose delays made an attempt to connect time out. */
+export function delayOfHandshake(
+  { history }: Observed,
+  { at, failedAt = at, connection }: Trip,
+): FaultSpan | undefined {
+  const hits = between(history.faultHits, at, failedAt).filter((hit) => hit.connection === connection);
+  const hit = largestDelay(hits, failedAt - at);
+  return hit && faultAt(history, hit.fault, hit.at);
 }
 
 function impactOfSlowness(run: Observed, visit: VisitRecord, attempt: Attempt): Impact | undefined {
