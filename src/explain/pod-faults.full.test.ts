@@ -164,3 +164,14 @@ it('leads from an autoscaler back to Slow CPU', async () => {
   expect(origin?.command).toBe('slow deploy/redis 100x');
   expect(details).toContain('Slow CPU makes the same work take more CPU time.');
 });
+
+it('leads from an eviction and from memory pressure back to the leak', async () => {
+  await run.type('visit stop');
+  // The leak slows down near the end, so that the kubelet acts before the OOM killer does.
+  await inject('memory-leak 200Mi/s pod/client');
+  await wait(34);
+  await inject(`resize ${[...run.model.world.faults.keys()].join()} 5Mi/s`);
+  expect((await run.until(/MemoryPressure/, 120)).origin?.command).toBe('memory-leak 200Mi/s pod/client');
+  await wait(2);
+  expect(asked(run, 'pod client')).toMatchObject({ bad: true, origin: { command: 'memory-leak 200Mi/s pod/client' } });
+});

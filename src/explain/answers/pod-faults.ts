@@ -1,18 +1,21 @@
 // What faults on Pods add to the answers about Pods, workloads, Services and autoscalers.
+import { conditionOf } from '../../api/conditions.ts';
 import type { Pod } from '../../api/types.gen.ts';
+import { parseTime } from '../../lib/time.ts';
 import { impactOnProbes } from '../../observe/diagnosis/fault-impact.ts';
 import { faultOnPod } from '../../observe/diagnosis/fault-victims.ts';
 import { ongoingHarm } from '../../observe/diagnosis/harm.ts';
 import { diagnoseMachineKill } from '../../observe/diagnosis/machine-memory.ts';
+import { loadAt, processesOf } from '../../observe/diagnosis/overload.ts';
 import { statusesOf } from '../../observe/diagnosis/pod-report.ts';
 import { processOfContainer, type PodReason } from '../../observe/diagnosis/pod.ts';
 import { machineOfPod } from '../../observe/model/node-names.ts';
 import { mayHitPods, type FaultSpan } from '../../observe/model/spans.ts';
 import type { ProcessState, StoredObject } from '../../observe/model/world.ts';
-import type { Observed } from '../../observe/model/writes.ts';
+import { objectsAt, type Observed } from '../../observe/model/writes.ts';
 import { membersOf } from '../../observe/selectors/members.ts';
 import { sentence } from '../../observe/selectors/words.ts';
-import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
+import { nameIn, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { impactTexts, probeImpactText } from '../impact-texts.ts';
 import type { Answer } from './answer.ts';
@@ -46,6 +49,26 @@ function faultBehindExit(run: Observed, pod: Partial<Pod>, at: Micros, maxAge: M
   );
   return killer ? { fault: killer, says: 'A fault killed its container.' } : leakBehind(run, pod, exits, at);
 }
+
+/** The leak of the Pod that was using the most memory when its node came under pressure. */
+export function leakBehindPressure(
+  facts: Observed & { readonly epoch: Micros },
+  node: StoredObject,
+): FaultSpan | undefined {
+  const pressure = conditionOf(readAs('nodes', node).status?.conditions, 'MemoryPressure');
+  if (pressure?.status !== 'True' || !facts.history.faults.items.some(mayHitPods)) return undefined;
+  // The kubelet acts before it reports.
+  const at = (parseTime(pressure.lastTransitionTime ?? '') ?? 0) - facts.epoch - STATUS_DELAY;
+  const usageOf = (pod: Partial<Pod>): number =>
+    processesOf(facts.world, pod).reduce((sum, process) => sum + (loadAt(facts, process, at)?.memory ?? 0), 0);
+  const [largest] = objectsAt(facts, 'pods', '', at)
+    .filter(({ spec }) => spec?.nodeName === nameIn(node.key))
+    .map((pod) => ({ pod, bytes: usageOf(pod) }))
+    .sort((a, b) => b.bytes - a.bytes);
+  return largest && faultOnPod(facts, 'memory-leak', largest.pod, at, at + STATUS_DELAY);
+}
+
+const STATUS_DELAY = 10 * SECOND;
 
 function leakBehind(
   run: Observed,

@@ -17,7 +17,7 @@ import { membersOf } from '../../observe/selectors/members.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { backendsOf } from '../answers/ingress.ts';
 import { isHeldUp } from '../answers/pod.ts';
-import { faultBehindWarnings } from '../answers/pod-faults.ts';
+import { faultBehindWarnings, leakBehindPressure } from '../answers/pod-faults.ts';
 import { lastDecision, stepsToWrite } from '../questions/chain.ts';
 import type { Facts } from '../questions/question.ts';
 import { stepsToFault } from '../questions/steps.ts';
@@ -43,6 +43,8 @@ export function causesOfObject(facts: Facts, stored: StoredObject): Step[] | und
       causesOfQueue(facts, [stored]) ?? stepsToFault(facts.history, faultBehindWarnings(facts, readAs('pods', stored)))
     );
   }
+  const leak = resource === 'nodes' ? leakBehindPressure(facts, stored) : undefined;
+  if (leak !== undefined) return stepsToFault(facts.history, leak);
   if (resource === 'services') {
     const reason = diagnoseService(facts, { namespace, name });
     const refused = refusalOf(facts, reason);
