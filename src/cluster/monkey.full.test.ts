@@ -57,6 +57,9 @@ test('it heals each fault before the next, and leaves the numbers of other fault
   await monkey('only partition', 1);
   await fault('heal all');
   expect([active(), run.cluster.kernel.world.podFaults]).toEqual([[], []]);
+  // Stopping the monkey has healed the partition, so `heal all` must not heal it again.
+  const actions = [...run.model.history.causes.values()].map(({ action }) => action);
+  expect(actions.filter((action) => action.by === 'fault' && action.fault === 'partition')).toHaveLength(1);
 });
 
 test('its choices follow from the seed, whenever it starts', async () => {
