@@ -90,3 +90,14 @@ it('offers an arrow only once its Service has a second caller', async () => {
     'partition deploy/till -> svc/payments',
   ]);
 });
+
+it('fits a leak to the memory limit, and shows the OOM kill with a command that confirms it', async () => {
+  await type('kubectl set resources deployment/redis --limits=memory=90Mi');
+  await cluster.runFor(15 * SECOND);
+  const command = mysteryAnswers(model, 1).find((each) => /^memory-leak .*redis/.test(each));
+  expect(command).toBe('memory-leak 2Mi/s deploy/redis');
+  cluster.fault(must(command));
+  await cluster.runFor(50 * SECOND);
+  const clue = evidenceOf(model, lastFault()).find(({ text }) => text.includes('OOMKilled'));
+  expect(await type(must(clue?.command))).toMatch(/Reason: +OOMKilled/);
+});
