@@ -1,8 +1,10 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { runFragment } from '../src/ui/share/run-link.ts';
-import { openPaused, run } from './cluster-page.ts';
+import { closeAllPages, openPaused, run } from './cluster-page.ts';
 import { passTime, recordingOf } from './session.ts';
+
+test.afterAll(closeAllPages);
 
 test('the keyboard switches the chaos monkey on and off, an embed replays it, and Undo restarts it', async ({
   browser,
@@ -44,5 +46,4 @@ test('the keyboard switches the chaos monkey on and off, an embed replays it, an
   await expect(summary).toHaveCount(0);
   await openMenu();
   await expect(toggle).toBeChecked();
-  await page.context().close();
 });
