@@ -58,7 +58,7 @@ test('the cluster is healthy, and its Pods are on their machines', async () => {
   ]);
   const described = offeredFaults.find(({ name }) => name === 'kill');
   const target = { kind: 'pod', uid: web?.uid ?? '', key: web?.key ?? '', host: 'hand' } as const;
-  expect(described && aimAt(world, { described }, target).command).toMatch(/^kill worker-1\//);
+  expect(described && aimAt(world, { described }, target).command).toBe('kill pod/web');
 });
 
 test('a NetworkPolicy is enforced on such a Node', async () => {

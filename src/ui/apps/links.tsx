@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import type { Apps } from './apps.ts';
-import { rowsApart, type Call } from './calls.ts';
+import type { Call } from './calls.ts';
 import { podsOfRow } from './model.ts';
 import { along, landing, linkBetween, pathText, type Point } from './paths.ts';
 import { marksOnCall, marksOnObject } from '../selectors/fault-marks.ts';
@@ -78,11 +78,9 @@ export function Links({ apps, calls, shape, isStacked, isLarge }: Props): ReactN
         )}
       </svg>
       {ruler !== undefined &&
-        // Arrows from one row share their start, where the shorter one must lie on top to be hit at all.
         calls
           .map((call, i) => ({ call, lane: i % MAX_CALL_LINES }))
           .filter(({ call }) => hasLine(call))
-          .sort((a, b) => (rowsApart(apps, b.call) ?? 0) - (rowsApart(apps, a.call) ?? 0))
           .map(({ call, lane }, i, all) => (
             <CallLink
               key={call.id}
