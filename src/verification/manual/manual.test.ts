@@ -149,6 +149,7 @@ function parameters(): string {
       '[automatic](performance.md#threads)',
     ],
     ['`example`', 'the name of an [example](course.md#the-examples)', ''],
+    ['`mystery`', "the seed of an example's [mystery](faults.md#a-mystery)", ''],
     ['`tour`', '`architecture`: the [guided tour](cutaways.md#use-it-in-class)', ''],
     ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
     ['`lesson`', 'the name of a [lesson](course.md#the-course); combines only with `seed` and `placement`', ''],
