@@ -35,7 +35,16 @@ interface Outcome {
 const ETCD_SECONDS = 20;
 /** Most objects of a run live briefly. Threads with a large young generation, from their start on, need fewer collections. */
 const ROOMY = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
-const COUNTED = ['acknowledgedWrites', 'elections', 'faults', 'faultHits', 'podsStarted', 'operations', 'visits', 'events'] as const;
+const COUNTED = [
+  'acknowledgedWrites',
+  'elections',
+  'faults',
+  'faultHits',
+  'podsStarted',
+  'operations',
+  'visits',
+  'events',
+] as const;
 
 async function runSeed(seed: number, { minutes, shrink, etcd, faults, versions }: Settings): Promise<Outcome> {
   const started = performance.now();

@@ -5,8 +5,9 @@ import { visitsText } from '../../explain/headline/visits.ts';
 
 /** A headline without the parts that would give away the answer to a lesson's question, or the fault of an exercise. */
 export function veiled(headline: Headline, moment: Moment, veil: Guide['veil']): Headline {
+  const isSteady = isCalm(headline) || headline.topic === 'route' || headline.topic === 'ingress';
   // "All is well" would deny a fault that only the application's log shows.
-  if (veil === 'exercise' && isCalm(headline))
+  if (veil === 'exercise' && isSteady)
     return {
       topic: veil,
       rank: headline.rank,

@@ -208,14 +208,14 @@ export function FaultIcons({ view: { state, faults } }: Pick<Props, 'view'>): Re
 /** The rules are no process. A click selects kube-proxy, which writes them. */
 function Rules({ box, writer, deadEnds }: { box: Box; writer: Box | undefined; deadEnds: number }): ReactNode {
   const gap = writer && { x: box.x + box.width / 2, y: writer.y + writer.height, width: 1.5 };
-  const failing = deadEnds > 0 && counted(deadEnds, 'bad route');
+  const failing = deadEnds > 0 && `${counted(deadEnds, 'route')} ${deadEnds === 1 ? 'fails' : 'fail'}`;
   return (
     <>
       {gap && <i className={css.writes} style={boxStyle({ ...gap, height: Math.max(0, box.y - gap.y) })} />}
       <div
         className={css.rules}
         style={boxStyle(box)}
-        title={`kube-proxy writes these rules, and the kernel uses them to forward each request.${failing ? ' They still route to Pods that don’t respond.' : ''}`}
+        title={`kube-proxy writes these rules, and the kernel uses them to forward each request.${failing ? ' They still route to Pods whose requests are failing.' : ''}`}
         data-rules={failing ? 'failing' : ''}
       >
         <span translate="no">iptables</span>
