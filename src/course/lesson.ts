@@ -117,7 +117,7 @@ export interface Show {
   readonly diagnosis?: 'on' | 'off';
   /** `off`, or words for `choiceOf`. */
   readonly charts?: string;
-  /** The editor opens this file. */
+  /** The editor opens this file. `off` closes it. */
   readonly editor?: string;
   /** Opens "Follow my command". */
   readonly follow?: 'on' | 'off';

@@ -227,7 +227,7 @@ export class Player {
     const goal = shown?.judge.drill;
     if (shown === undefined || position === undefined || goal === undefined) return;
     const file = partsUpTo(this.opening.lesson, position)
-      .flatMap((part) => (part.kind === 'show' && part.editor) || [])
+      .flatMap((part) => (part.kind === 'show' && part.editor !== 'off' && part.editor) || [])
       .at(-1);
     try {
       const { openDrill } = await import('../drill/open-drill.ts');

@@ -19,7 +19,7 @@ interface Destination {
 const RECORD_NAMES: Readonly<Record<string, string>> = { etcd: 'etcd log', internet: 'requests', invariants: 'checks' };
 
 function destinationsOf(show: Show, isMapInView: boolean): Destination[] {
-  const { inside = 'off', charts = 'off', follow, records = 'off', editor, select, view, belief } = show;
+  const { inside = 'off', charts = 'off', follow, records = 'off', editor = 'off', select, view, belief } = show;
   const all: Destination[] = [];
   if (inside !== 'off') all.push({ label: 'Show the cutaway', tab: 'cluster' });
   else if (charts !== 'off') all.push({ label: 'Show the metrics', tab: 'cluster' });
@@ -27,7 +27,7 @@ function destinationsOf(show: Show, isMapInView: boolean): Destination[] {
     all.push({ label: 'Show the map', tab: 'cluster' });
   if (records !== 'off')
     all.push({ label: `Show the ${RECORD_NAMES[records] ?? records}`, tab: 'terminal', showsRecords: true });
-  if (editor !== undefined) all.push({ label: `Open ${editor}`, tab: 'terminal' });
+  if (editor !== 'off') all.push({ label: `Open ${editor}`, tab: 'terminal' });
   return all;
 }
 

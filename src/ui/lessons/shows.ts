@@ -29,7 +29,8 @@ export function applyShow(run: Run, judge: Judge, show: Show): void {
   if (traffic !== undefined) set({ allTraffic: traffic === 'all' });
   if (details !== undefined) set({ details: details === 'on' });
   if (charts !== undefined) set({ charts: charts === 'off' ? undefined : judge.fill(charts) });
-  if (editor !== undefined) set({ left: { kind: 'editor', file: editor } });
+  if (editor === 'off') set({ edited: false, left: { kind: 'terminal', session: run.view.getState().session } });
+  else if (editor !== undefined) set({ left: { kind: 'editor', file: editor } });
   if (follow === 'on') set({ follow: { kind: 'command' }, mode: 'machines', belief: false });
   if (follow === 'off') {
     set({ follow: undefined });
