@@ -111,7 +111,8 @@ test('a share of HTTP requests gets the status, and the application never sees t
 test('TLS and other protocols pass an HTTP fault untouched', async () => {
   await fault('http-error 500 svc/redis');
   await fault('http-error 500 svc/kubernetes');
-  expect(await type('kubectl exec deploy/redis -- redis-cli -h redis get basket')).not.toMatch(/500|error/i);
+  await run.type('kubectl exec deploy/redis -- redis-cli -h redis set /basket tea');
+  expect(await type('kubectl exec deploy/redis -- redis-cli -h redis GET /basket')).toMatch(/^tea\s*$/m);
   expect(await call('web', 'https://kubernetes/version')).toBe(FAST);
 });
 

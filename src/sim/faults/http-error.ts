@@ -67,9 +67,10 @@ function errorFor(
   { status, share }: HttpError,
 ): Interception | undefined {
   if (!isRequest(payload) || (authorities ?? serverCertificate) !== undefined) return undefined;
-  const { id, head } = decodeFrame(payload);
+  const { id, head, body } = decodeFrame(payload);
   const isHttp = head.t === 'request' && HTTP_METHODS.has(head.m) && head.p.startsWith('/');
-  if (!isHttp || head.h?.[SCHEME_HEADER] === 'https') return undefined;
+  // A Redis key can start with a slash too.
+  if (!isHttp || body.startsWith('["GET",') || head.h?.[SCHEME_HEADER] === 'https') return undefined;
   const answer = encodeFrame(id, { t: 'answer', c: status, h: { 'content-type': 'text/plain' } }, `HTTP ${status}\n`);
   return {
     share,
