@@ -161,7 +161,8 @@ async function sixFaults(cluster: ClusterPage): Promise<void> {
   ] as const) {
     await passTime(page, 0.35);
     await dropFault(cluster, fault, target(onto), { x: 0.5, y: 0.5 });
-    await expect(page.getByText(`fault ${fault}`).first()).toBeAttached();
+    const lastFault = async () => (await recordingOf(page)).inputs.findLast((input) => input.kind === 'fault')?.command;
+    await expect.poll(lastFault).toMatch(new RegExp(`^${fault} .*${onto.replace(/.*:/, '')}`));
   }
 }
 
