@@ -131,6 +131,8 @@ test.describe('a highly available cluster', () => {
     await run(cluster, 'k create deploy shop --image=nginx; k create svc nodeport shop --tcp=80 --node-port=30081');
     await run(cluster, 'kubectl wait --for=condition=available deployment/shop');
     await run(cluster, 'visit http://10.0.0.21:30081/ every 500ms');
+    await run(cluster, 'fault http-error 503 30% svc/shop for 5s');
+    await run(cluster, 'fault monkey pods every 5s');
     await sixFaults(cluster);
     await resumeRun(page);
     await setSpeed(page, '10×');
