@@ -6,7 +6,7 @@ import { describeFault, faults } from './index.ts';
 const hosts = ['cp-1', 'cp-2', 'worker-1'].map((name) => ({
   name,
   run: { idle: {}, ...(name === 'cp-2' && { etcd: {} }) },
-  files: { '/etc/motd': 'hello' },
+  files: { '/etc/motd': 'hello', '/var/log/pods/default_my-nginx': 'hello' },
 }));
 
 async function world(): Promise<Sim> {
@@ -45,6 +45,7 @@ describe('what the words mean', () => {
     ['full-disk cp-1', 'the disk on cp-1 is full'],
     ['torn-write cp-2', "cp-2 loses power in the middle of etcd's next write"],
     ['corrupt cp-1/etc motd', 'a bit is flipped in a file on cp-1: etc motd'],
+    ['corrupt cp-1/log pods/default -nginx', 'a bit is flipped in a file on cp-1: log pods/default -nginx'],
     ['slow cp-1 10x', 'cp-1 is 10 times slower'],
     ['slow cp-1/idle 3x', 'idle on cp-1 is 3 times slower'],
   ])('%s: %s', async (command, expected) => {

@@ -28,6 +28,8 @@ function kindCalled(word: string): DirectoryKind | undefined {
 
 /** The words name Pods rather than machines. A machine that is called `job` keeps its meaning. */
 export function namesPods(words: readonly string[], { hosts }: Scene): boolean {
+  // After `corrupt worker-1/log`, the words are parts of a path, such as `pods/default`.
+  if (hosts.has(/^([^/]+)\//.exec(words[0] ?? '')?.[1] ?? '')) return false;
   return words.some((word) => {
     const [first = '', second] = word.split('/');
     return FLAG.test(word) || (second !== undefined && !hosts.has(first) && kindCalled(first) !== undefined);
