@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { markdownOf } from '../../drill/report/markdown.ts';
 import type { DrillResult } from '../../drill/result.ts';
 import { copyText } from '../base/copy-text.ts';
@@ -6,6 +6,7 @@ import { Logo } from '../base/icons.tsx';
 import { download } from '../base/save-file.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
+import { useModal } from '../widgets/use-modal.ts';
 import { ChooseManifests } from './choose-manifests.tsx';
 import { useDrill } from './drill-store.ts';
 import css from './drill.module.css';
@@ -34,25 +35,18 @@ export function DrillScreen(): ReactNode {
 
 function Screen(): ReactNode {
   const { screen, work, problem, isUnsaved, hasWatched } = useDrill();
-  const element = useRef<HTMLDialogElement>(null);
+  const { ref: element, onCancel, onClose } = useModal(closeDrill);
   const isCovered = useView((view) => view.dialog !== undefined);
   useEffect(() => {
-    element.current?.showModal();
     element.current?.querySelector<HTMLElement>(hasWatched ? '[aria-current=true] [data-watch]' : 'h2')?.focus();
-  }, [hasWatched]);
+  }, [element, hasWatched]);
   // A pressed button often goes away. Without a focus, keys would reach the hidden cluster.
   useEffect(() => {
     if (!isCovered && document.activeElement === document.body) element.current?.querySelector('h2')?.focus();
   });
   const alert = problem ?? (isUnsaved ? UNSAVED : undefined);
   return (
-    <dialog
-      ref={element}
-      className={css.screen}
-      aria-label="Drill"
-      tabIndex={-1}
-      onClose={({ target }) => target === element.current && closeDrill()}
-    >
+    <dialog ref={element} className={css.screen} aria-label="Drill" tabIndex={-1} onCancel={onCancel} onClose={onClose}>
       <ScreenBar close={() => element.current?.close()} />
       <div className={css.body}>
         {alert !== undefined && (

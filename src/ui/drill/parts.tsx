@@ -1,5 +1,6 @@
-import { useEffect, useRef, type ComponentProps, type ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import app from '../widgets/app.module.css';
+import { useModal } from '../widgets/use-modal.ts';
 import css from './drill.module.css';
 
 export function DrillButton({ isMain, ...rest }: ComponentProps<'button'> & { readonly isMain?: boolean }): ReactNode {
@@ -34,13 +35,12 @@ export function DrillHead({
 
 /** A dialog above the drill. */
 export function DrillSheet({ title, close, children }: Titled & { readonly close: () => void }): ReactNode {
-  const element = useRef<HTMLDialogElement>(null);
-  useEffect(() => element.current?.showModal(), []);
+  const modal = useModal(close);
   return (
-    <dialog ref={element} className={`${app.dialog} ${css.sheet}`} aria-label={title} onClose={close}>
+    <dialog {...modal} className={`${app.dialog} ${css.sheet}`} aria-label={title}>
       <header>
         <h2>{title}</h2>
-        <DrillButton onClick={() => element.current?.close()}>Close</DrillButton>
+        <DrillButton onClick={() => modal.ref.current?.close()}>Close</DrillButton>
       </header>
       {children}
     </dialog>

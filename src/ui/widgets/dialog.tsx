@@ -1,4 +1,5 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
+import { useModal } from './use-modal.ts';
 
 interface DialogProps {
   readonly title: string;
@@ -9,10 +10,9 @@ interface DialogProps {
 
 /** Unlike `Modal`, it doesn't belong to a run, so it suits classes and exams, which have several. */
 export function Dialog({ title, className, close, children }: DialogProps): ReactNode {
-  const element = useRef<HTMLDialogElement>(null);
-  useEffect(() => element.current?.showModal(), []);
+  const modal = useModal(close);
   return (
-    <dialog ref={element} className={className} aria-label={title} onClose={close}>
+    <dialog {...modal} className={className} aria-label={title}>
       <h2>{title}</h2>
       {children}
     </dialog>
