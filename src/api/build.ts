@@ -38,6 +38,8 @@ export interface BuildAnswer {
   /** The reason why a stand-in replaces the image's program. */
   readonly standIn?: string;
   readonly problem?: string;
+  /** Names a character that was copied into the Dockerfile and changes its meaning. */
+  readonly hint?: string | undefined;
   /** The build failed because Kubarium doesn't have this image. */
   readonly unknownImage?: string;
 }

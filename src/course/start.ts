@@ -2,7 +2,7 @@
 import { defaultTopology, parseTopology, topologyJson } from '../cluster/topology.ts';
 import { byteLength } from '../lib/byte-text.ts';
 import { shellWord } from '../lib/shell-word.ts';
-import { parseYaml, splitYamlDocuments, YamlError } from '../lib/yaml/index.ts';
+import { firstYamlDocument, parseYaml, YamlError } from '../lib/yaml/index.ts';
 import { isObject } from '../lib/json.ts';
 import type { JsonObject } from '../sim/env.ts';
 import { IMAGE_SCHEMA } from '../api/image-file/schema.ts';
@@ -82,7 +82,7 @@ export function pushCommands(files: Files): string[] {
 
 function describesImage(text: string): boolean {
   try {
-    const fields = /^image:/m.test(text) ? parseYaml(splitYamlDocuments(text)[0] ?? '') : undefined;
+    const fields = /^image:/m.test(text) ? parseYaml(firstYamlDocument(text)) : undefined;
     if (!isObject(fields) || typeof fields['image'] !== 'string') return false;
     return Object.keys(fields).every((name) => Object.hasOwn(IMAGE_SCHEMA.properties ?? {}, name));
   } catch (error) {

@@ -7,6 +7,7 @@ import { getent } from '../unix/commands/network.ts';
 import { LINUX_PROCESS_COMMANDS } from '../unix/commands/processes.ts';
 import { hostname } from '../unix/commands/system.ts';
 import { checked } from '../unix/commands/usage/checked.ts';
+import { yamlTool } from '../cli/text/yaml-tool.ts';
 import { lateCommand } from '../unix/late-command.ts';
 import { ownProgram } from '../unix/own-program.ts';
 import type { CommandTable } from '../unix/task.ts';
@@ -33,7 +34,7 @@ export const SYSTEM_PROGRAMS: CommandTable = {
   etcdctl: lateCommand(async () =>
     (await import('../cli/etcdctl/command.ts')).etcdctlCommand([`127.0.0.1:${Ports.etcdClient}`]),
   ),
-  kubeadm: lateCommand(async () => (await import('./kubeadm/kubeadm.ts')).kubeadm),
+  kubeadm: yamlTool(async () => (await import('./kubeadm/kubeadm.ts')).kubeadm),
   async kubelet(task) {
     if (task.argv[1] === '--version') {
       await task.print(`Kubernetes ${packageRelease(task.env.disk, 'kubelet').gitVersion}\n`);

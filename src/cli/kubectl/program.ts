@@ -11,6 +11,7 @@ import { readAll } from '../../unix/pipe.ts';
 import { Killed, lookUp, runTask, Task, type Command } from '../../unix/task.ts';
 import { streamInputOf } from '../../unix/terminal/stream-input.ts';
 import { noteClient } from '../../unix/client-note.ts';
+import { pastedFileHint } from '../text/pasted-file-hint.ts';
 import type { CacheEntry, KubeConfigFile, KubectlIo } from './io.ts';
 import { kubeConfig } from './kube-config.ts';
 import { kubectl } from './kubectl.ts';
@@ -28,6 +29,9 @@ export interface Installation {
 }
 
 type Downloader = KubectlIo['download'];
+
+/** Gets each YAML file that a command reads, and its standard input. */
+type OnRead = (name: string, text: string) => void;
 
 /** The connections that one command has made, and the settings of the last. */
 interface Connections {
@@ -52,9 +56,16 @@ const noDownloads: Downloader = async () => ({
 const connect = ({ env }: Task, address: string, tls: ClientTls): RestClient =>
   createRestClient(env, { servers: [address], ...tls, userAgent: 'kubectl' });
 
-/** kubectl as a command of a shell. */
+/** kubectl as a command of a shell. After a failure, a hint names any copied character in the YAML that it has read. */
 export function kubectlCommand(installation: Installation, download = noDownloads): Command {
-  return clientCommand(installation, download, (task, io) => kubectl(task.argv.slice(1), io));
+  return async (task) => {
+    const texts = new Map<string, string>();
+    const keep: OnRead = (name, text) => void texts.set(name, text);
+    const code = await clientCommand(installation, download, (_, io) => kubectl(task.argv.slice(1), io), keep)(task);
+    const hints = code === 0 ? '' : [...texts].map(([name, text]) => pastedFileHint(name, text)).join('');
+    if (hints !== '') await task.printError(hints);
+    return code;
+  };
 }
 
 /** A command that reaches the cluster the way kubectl does. */
@@ -62,6 +73,7 @@ export function clientCommand(
   installation: Installation,
   download: Downloader,
   main: (task: Task, io: KubectlIo) => Promise<number>,
+  onRead?: OnRead,
 ): Command {
   return async (task) => {
     // Controllers work while a script starts its next kubectl. People type more slowly, so a typed command answers at once.
@@ -70,7 +82,9 @@ export function clientCommand(
     // Like every kubectl, each has a connection of its own, which the balancer may lead to another apiserver.
     const used: Connections = { clients: [connect(task, installation.server, {})] };
     const run = (): Promise<number> =>
-      interruptible(task, (onInterrupt) => main(task, kubectlIo(installation, download, task, used, onInterrupt)));
+      interruptible(task, (onInterrupt) =>
+        main(task, kubectlIo(installation, download, task, used, onInterrupt, onRead)),
+      );
     try {
       return await noteClient(task, run, () => used.settings);
     } finally {
@@ -109,6 +123,7 @@ function kubectlIo(
   task: Task,
   used: Connections,
   onInterrupt: (cancel: () => void) => () => void,
+  onRead: OnRead | undefined,
 ): KubectlIo {
   const { server: own, cache, configPath, intercept = (_, client) => client } = installation;
   const { env, fs } = task;
@@ -119,10 +134,22 @@ function kubectlIo(
     server: `https://${own}`,
     stdout: writer((text) => task.print(text)),
     stderr: writer((text) => task.printError(text)),
-    stdin: { ...streamInputOf(task), readAll: () => readAll(task.stdin) },
+    stdin: {
+      ...streamInputOf(task),
+      async readAll() {
+        const text = await readAll(task.stdin);
+        onRead?.('STDIN', text);
+        return text;
+      },
+    },
     files: {
       workingDirectory: task.cwd,
-      read: (path) => (fs.kind(task.path(path)) === 'file' ? fs.read(task.path(path)) : undefined),
+      read(path) {
+        if (fs.kind(task.path(path)) !== 'file') return undefined;
+        const text = fs.read(task.path(path));
+        if (/\.ya?ml$/.test(path)) onRead?.(path, text);
+        return text;
+      },
       list: (path) => (fs.kind(task.path(path)) === 'directory' ? fs.list(task.path(path)) : undefined),
       linkTarget: (path) => fs.linkTarget(task.path(path)),
       write: (path, text) => fs.write(task.path(path), text),

@@ -5,6 +5,7 @@ import { refuse, warnOfMissing } from '../../unix/commands/refuse.ts';
 import type { Command, CommandTable } from '../../unix/task.ts';
 import { etcdctlCommand } from '../etcdctl/command.ts';
 import type { Installation } from '../kubectl/program.ts';
+import { yamlTool } from '../text/yaml-tool.ts';
 import { operatorCommands } from '../tools/commands.ts';
 import { cloud } from './cloud.ts';
 import { DATABASE_CLIENTS } from './database-clients.ts';
@@ -50,7 +51,7 @@ export function laptopCommands(laptop: Laptop): CommandTable {
       );
       return 1;
     },
-    docker: lateCommand(async () => (await import('./docker/docker.ts')).docker(laptop)),
+    docker: yamlTool(async () => (await import('./docker/docker.ts')).docker(laptop)),
     etcdctl: async (task) => {
       const code = await etcdctlCommand(etcdEndpoints(laptop))(task);
       if (code !== 0 && task.fs.kind(ETCD_PKI) === undefined)
@@ -79,9 +80,9 @@ export function laptopCommands(laptop: Laptop): CommandTable {
       );
       return 1;
     },
-    k3d: lateCommand(async () => (await import('./k3d/k3d.ts')).k3d(laptop)),
+    k3d: yamlTool(async () => (await import('./k3d/k3d.ts')).k3d(laptop)),
     minikube: lateCommand(async () => (await import('./minikube/minikube.ts')).minikube(laptop)),
-    kind: lateCommand(async () => (await import('./kind/kind.ts')).kind(laptop)),
+    kind: yamlTool(async () => (await import('./kind/kind.ts')).kind(laptop)),
     open,
     'ssh-add': sshKeys,
     'ssh-agent': sshKeys,

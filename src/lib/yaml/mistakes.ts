@@ -1,5 +1,7 @@
 // Mistakes that come from copying YAML. They are hard to see, and the parser's errors don't name them.
-export const NO_BREAK_SPACE = /[\u00a0\u2007\u202f]/;
+import { NO_BREAK_SPACE } from '../look-alikes.ts';
+
+export { NO_BREAK_SPACE };
 export const NO_BREAK_PROBLEM =
   'a no-break space, often copied from a web page, is not a space in YAML. Replace it with a normal space';
 

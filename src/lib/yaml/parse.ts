@@ -26,6 +26,11 @@ export function splitYamlDocuments(text: string): string[] {
   return normalText(text).split(/^---(?=[ \t]*(?:#.*)?$)[^\n]*\n?|^(?=---[ \t])/m);
 }
 
+/** Skips the empty document before a leading `---`, and documents that have only comments. */
+export function firstYamlDocument(text: string): string {
+  return splitYamlDocuments(text).find((document) => /^\s*[^#\s]/m.test(document)) ?? '';
+}
+
 /** `line 3: key "a" already set in map` for every repeated key. Models go-yaml's strict mode. */
 export function repeatedKeys(text: string): string[] {
   const below = (node: YamlNode): string[] => {

@@ -3,7 +3,7 @@ import { isChartArchive, isDrillInputFile } from '../../drill/application/input-
 import { manifestOfObject } from '../../drill/own-objects.ts';
 import type { DrillFiles, DrillInput } from '../../drill/result.ts';
 import { isObject } from '../../lib/json.ts';
-import { emitYaml, parseYaml, splitYamlDocuments, YamlError } from '../../lib/yaml/index.ts';
+import { emitYaml, firstYamlDocument, parseYaml, YamlError } from '../../lib/yaml/index.ts';
 import type { Stored } from '../../observe/store/stored.ts';
 import { APPLICATION_FIELDS } from '../../api/image-file/schema.ts';
 import { KUSTOMIZATIONS } from '../editor/apply-command.ts';
@@ -89,7 +89,7 @@ export function withOwnImages(files: DrillFiles, laptop: Files): DrillFiles {
 
 function imageIn(text: string): Record<string, unknown>[] {
   try {
-    const value = /^image: /m.test(text) ? parseYaml(splitYamlDocuments(text)[0] ?? '') : undefined;
+    const value = /^image: /m.test(text) ? parseYaml(firstYamlDocument(text)) : undefined;
     if (!isObject(value)) return [];
     // A drill's stand-ins don't run routes. Without `responses` they respond on every path, which covers those of the routes.
     const omitted = value['routes'] === undefined ? ['login'] : ['login', 'responses'];

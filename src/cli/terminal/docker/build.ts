@@ -133,10 +133,12 @@ export async function buildWith(
   };
   const answer = await askRegistry(task, { method: 'POST', path: BUILD_PATH, body: JSON.stringify(request) });
   if (answer === undefined) return undefined;
-  const { steps, image, id: digest, bytes = 0, standIn, problem, unknownImage }: BuildAnswer = JSON.parse(answer.body);
+  const built: BuildAnswer = JSON.parse(answer.body);
+  const { steps, image, id: digest, bytes = 0, standIn, problem, unknownImage, hint } = built;
   const id = digest?.replace('sha256:', '') ?? task.env.choices.stream('docker').hex(64);
   if (options.has('quiet') && image !== undefined) await task.print(`sha256:${id}\n`);
   else await task.printError(report(steps, name, id, image === undefined));
+  if (hint !== undefined) await task.printError(`hint: ${hint}.\n`);
   if (image === undefined) {
     const last = steps.at(-1);
     if (last !== undefined && last.output !== '')

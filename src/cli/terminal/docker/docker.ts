@@ -1,6 +1,6 @@
 import { MANIFEST_TYPE } from '../../../api/build.ts';
 import { isObject } from '../../../lib/json.ts';
-import { parseYaml, splitYamlDocuments, YamlError } from '../../../lib/yaml/index.ts';
+import { firstYamlDocument, parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { refuse } from '../../../unix/commands/refuse.ts';
 import type { Command, Task } from '../../../unix/task.ts';
@@ -29,7 +29,7 @@ async function pushFile(task: Task, file: string, isQuiet: boolean): Promise<num
   };
   let image: unknown;
   try {
-    image = parseYaml(splitYamlDocuments(task.fs.read(task.path(file)))[0] ?? '');
+    image = parseYaml(firstYamlDocument(task.fs.read(task.path(file))));
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
     return fail(error.message);

@@ -1,7 +1,7 @@
 // kind's configuration file. Models pkg/internal/apis/config of kind.
 import { parseCidr } from '../../../lib/ipv4.ts';
 import { isObject } from '../../../lib/json.ts';
-import { parseYaml, splitYamlDocuments, YamlError } from '../../../lib/yaml/index.ts';
+import { firstYamlDocument, parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { EngineError } from '../local-clusters/engine.ts';
 
 export interface NodeConfig {
@@ -71,7 +71,7 @@ export function parseConfig(text: string, ignored: Set<string>): Config {
 
 function firstDocument(text: string, context: string): unknown {
   try {
-    return parseYaml(splitYamlDocuments(text).find((document) => /^\s*[^#\s]/m.test(document)) ?? '');
+    return parseYaml(firstYamlDocument(text));
   } catch (error) {
     throw error instanceof YamlError ? new EngineError(`${context}: ${error.message}`) : error;
   }

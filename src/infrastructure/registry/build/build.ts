@@ -60,8 +60,10 @@ class UnknownImageError extends BuildError {
 export async function build(env: Env, uploads: Uploads, request: BuildRequest): Promise<BuildAnswer> {
   const steps: BuildStep[] = [];
   const id = env.choices.stream('build').hex(8);
+  let hint: string | undefined;
   try {
     const instructions = neededFor(parseDockerfile(request.dockerfile), request.target);
+    hint = instructions.find((instruction) => instruction.hint !== undefined)?.hint;
     const given = new Map(Object.entries(request.args));
     const files = Object.entries(request.files).map(
       ([path, text]) => [`/${path.replace(/\/$/, `/${DIRECTORY_MARK}`)}`, text] as const,
@@ -90,10 +92,15 @@ export async function build(env: Env, uploads: Uploads, request: BuildRequest): 
     const bytes = image.release.layers.reduce((sum, size) => sum + size, 0);
     const standIn = builder.standIn();
     const imageId = request.wantsId && { id: builtEntry(image).manifest.config.digest };
-    return { steps, image, bytes, ...imageId, ...(standIn === undefined ? {} : { standIn }) };
+    return { steps, hint, image, bytes, ...imageId, ...(standIn === undefined ? {} : { standIn }) };
   } catch (error) {
     if (!(error instanceof BuildError || error instanceof DockerfileError || error instanceof FileError)) throw error;
-    return { steps, problem: error.message, ...(error instanceof UnknownImageError && { unknownImage: error.image }) };
+    return {
+      steps,
+      hint,
+      problem: error.message,
+      ...(error instanceof UnknownImageError && { unknownImage: error.image }),
+    };
   } finally {
     for (const path of env.disk.list(`${ROOT}/${id}/`)) env.disk.remove(path);
   }

@@ -1,4 +1,5 @@
 import { readJson } from '../../../lib/json.ts';
+import { LOOK_ALIKES, withPlainCharacters } from '../../../lib/look-alikes.ts';
 
 export interface Instruction {
   readonly name: string;
@@ -15,6 +16,8 @@ export interface Instruction {
   readonly words: readonly string[] | undefined;
   /** The lines after `<<EOF`. */
   readonly document: string | undefined;
+  /** Names the copied character that keeps its words from being JSON. */
+  readonly hint: string | undefined;
 }
 
 export class DockerfileError extends Error {
@@ -71,6 +74,7 @@ export function parseDockerfile(text: string): readonly Instruction[] {
       text: plain,
       words: wordsIn(plain),
       document,
+      hint: copiedCharacterHint(name, plain, number),
     });
   }
   if (!instructions.some(({ name }) => name === 'FROM')) throw new DockerfileError('file with no instructions');
@@ -100,6 +104,13 @@ export function neededFor(instructions: readonly Instruction[], target: string |
 function wordsIn(text: string): readonly string[] | undefined {
   const words = text.startsWith('[') ? readJson(text) : undefined;
   return Array.isArray(words) ? words.map(String) : undefined;
+}
+
+function copiedCharacterHint(name: string, text: string, line: number): string | undefined {
+  const copied = LOOK_ALIKES.find(({ pattern }) => pattern.test(text));
+  if (copied === undefined || wordsIn(text) !== undefined || wordsIn(withPlainCharacters(text)) === undefined)
+    return undefined;
+  return `Dockerfile, line ${line}: ${copied.name} keeps Docker from reading ${name} as a JSON list. ${copied.fix}`;
 }
 
 /** `$NAME`, `${NAME}`, `${NAME:-default}` and `${NAME:+value}` */
