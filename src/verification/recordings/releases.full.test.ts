@@ -328,3 +328,53 @@ it('a link to a run on Kubernetes 1.36 replays commands that would fail on 1.35'
   expect(exitCodesOf(recording)).toEqual([0, 0]);
   await expectSameStory(recording);
 });
+
+describe('0.11.0', () => {
+  const { pathOf, textOf, linkIn } = filesOf('0.11.0');
+
+  it('a run on minikube and k3d finds its built image and the Pod that it names', async () => {
+    const recording = parseRecording(textOf('local-cluster.kubarium.json'));
+    expect(exitCodesOf(recording)).toEqual(Array(8).fill(0));
+    await expectSameStory(recording);
+  });
+
+  it('a Try it branch keeps its change, in a file, a link and an autosave', async () => {
+    const file = parseRecording(textOf('try-it.kubarium.json'));
+    const link = must(recordingInLink(linkIn('try-it-link.txt')));
+    const autosave = parseSavedRun(JSON.parse(textOf('try-it-autosave.json')));
+    expect([link, autosave?.recording]).toMatchObject([{ inputs: file.inputs }, { inputs: file.inputs }]);
+    expect(branchesOf(file).branches).toHaveLength(2);
+    // Without the change, the Pod never starts.
+    expect(file.story?.commands.at(-1)).toMatchObject({ line: expect.stringMatching(/^kubectl wait/), status: 0 });
+    await expectSameStory(file);
+  });
+
+  it.each(['', 'lab-'])('the submission %shand-in.json keeps its grade', { timeout: GRADING_TIMEOUT }, async (lab) => {
+    const rows = await gradedRows([`${lab}assignment.json`, `${lab}hand-in.json`].map(pathOf));
+    expectSameGrades(rows, textOf(`${lab}grades.csv`));
+  });
+
+  it('homework in progress keeps its key and its places', () => {
+    const [key, text] = must(Object.entries<string>(JSON.parse(textOf('homework.json')))[0]);
+    const homework = parseOwnHandIn(text);
+    expect(keyOf(homework)).toBe(key);
+    expect(homework.works).toMatchObject([{ shown: [0], place: { stepsDone: 3 } }, { place: { stepsDone: 1 } }]);
+  });
+
+  it.each(['1.35', '1.36'] as const)('work on its lessons still counts on Kubernetes %s', (version) => {
+    const hashes: Record<string, string> = JSON.parse(textOf('lesson-hashes.json'))[version];
+    const editionsOf = (name: string) => [releasedText(name), readFileSync(`src/lessons/${name}`, 'utf8')];
+    const lost = Object.entries(hashes).filter(
+      ([name, hash]) => !editionsOf(name).some((text) => isVersionOf(lessonTextFor(text, version), hash)),
+    );
+    expect(lost, 'add each hash to "replaces"').toEqual([]);
+  });
+
+  it('work on its exam tasks still counts', () => {
+    const hashes: Record<string, string> = JSON.parse(textOf('exam-task-hashes.json'));
+    const lost = Object.entries(hashes).filter(
+      ([name, hash]) => !isVersionOf(readFileSync(`src/exam-tasks/${name}`, 'utf8'), hash),
+    );
+    expect(lost, 'add each hash to "replaces"').toEqual([]);
+  });
+});
