@@ -35,7 +35,7 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if (run === undefined) return;
   // An example that waits for no pod shows its point from the first one on.
   if (pods > 0) await run.control.setSpeed(HURRY);
-  for (const line of setUpCommands(example)) await typeSetUp(run, line);
+  await typeSetUp(run, setUpCommands(example));
   const { machines } = run.state.getState();
   const hasCloud = options.topology['cloud'] === true;
   const stands = await until(run, (world) => {
@@ -46,12 +46,12 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   const { model } = run.trace.getState().live;
   const scene = { world: model.world, machines };
   const pages = opensBrowser && visits !== undefined ? addressesOfVisits(scene, visits) : [];
-  for (const line of pages.flatMap(hostsCommands)) await typeSetUp(run, line);
+  await typeSetUp(run, pages.flatMap(hostsCommands));
   const settled = model.world.now + SETTLE;
   if (visits !== undefined) await until(run, ({ now }) => now >= settled);
   if ((await run.state.getState().session?.status())?.speed === HURRY) await run.control.setSpeed(1);
   const lines = visits === undefined ? [] : visitCommands(scene, visits);
-  for (const line of lines) await typeSetUp(run, line);
+  await typeSetUp(run, lines);
   if (stands && pages[0] !== undefined) await openBrowser(run, pages[0].url);
   if (!stands) tell(run, 'The example could not be fully set up because this cluster lacks something it needs.', true);
   if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
@@ -71,9 +71,19 @@ async function openBrowser(run: Run, url: string): Promise<void> {
   }
 }
 
-function typeSetUp({ work, control }: Run, line: string): Promise<boolean> {
-  work.expectSetUp(inputs.line(TERMINAL, line));
-  return control.type(TERMINAL, line);
+/** Waits for the prompt between lines, because a terminal shows a line twice if it arrives while a command is running. */
+async function typeSetUp(run: Run, lines: readonly string[]): Promise<void> {
+  const { work, control, terminals } = run;
+  for (const [index, line] of lines.entries()) {
+    const before = terminals.lastTurn(TERMINAL);
+    const hasEnded = (): boolean => {
+      const turn = terminals.lastTurn(TERMINAL);
+      return turn !== before && turn?.kind === 'prompt';
+    };
+    work.expectSetUp(inputs.line(TERMINAL, line));
+    await control.type(TERMINAL, line);
+    if (index < lines.length - 1 && !hasEnded()) await until(run, hasEnded);
+  }
 }
 
 function hasAddress(world: World, key: string): boolean {

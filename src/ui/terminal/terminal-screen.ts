@@ -3,6 +3,7 @@ import { Terminal } from '@xterm/xterm';
 import type { ShellPlace } from '../../cli/terminal/messages.ts';
 import { announce } from '../base/announce.ts';
 import { CTRL_W, deletesWord } from '../commands/keyboard.ts';
+import { REPLAYING, tell } from '../session/messages.ts';
 import { reportProblem } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
 import { LineWidth } from './line-width.ts';
@@ -255,8 +256,17 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     }
   };
 
+  /** A replay takes no commands, so the screen mustn't show one as if it had run. Up Arrow brings it back. */
+  const isRefused = ({ state, effects }: Typed): boolean => {
+    if (!run.state.getState().replaying || !effects.some(({ kind }) => kind === 'line')) return false;
+    redraw(() => (line = state));
+    tell(run, REPLAYING, true);
+    return true;
+  };
+
   const take = (data: string): void => {
     const typed = type(line, data);
+    if (isRefused(typed)) return;
     if (typed.effects.length === 0) announceEdit(data, line, typed.state);
     show(typed);
   };
@@ -271,6 +281,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   };
   const pasteText = (text: string): void => {
     const { state, effects } = paste(line, text);
+    if (isRefused({ state, effects })) return;
     const wasBusy = busy;
     for (const effect of effects) {
       if (effect.kind !== 'line') continue;
@@ -350,6 +361,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   });
   hasJoined = true;
   const typist = (lines: readonly string[]): void => {
+    if (run.state.getState().replaying) return tell(run, REPLAYING, true);
     ahead = [...ahead, ...lines];
     if (busy)
       run.view.getState().set({
