@@ -23,8 +23,8 @@ const family = (id: string, ...otherBranches: object[]) => ({ ...good, branch: {
 
 describe('a recording', () => {
   it('of a later format names the cause, whatever its other fields are', () => {
-    expect(() => parseRecording({ format: 'kubarium/3' })).toThrow(
-      'it was saved by a newer version in the format "kubarium/3". Update Kubarium',
+    expect(() => parseRecording({ format: 'kubarium/4' })).toThrow(
+      'it was saved by a newer version in the format "kubarium/4". Update Kubarium',
     );
   });
 

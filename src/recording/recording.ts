@@ -2,6 +2,7 @@ import { isObject } from '../lib/json.ts';
 import { STREAMS, UNMATCHED } from '../sim/choices.ts';
 import type { Choices, Json, JsonObject } from '../sim/env.ts';
 import type { Input, Recording, Timeline } from '../sim/session.ts';
+import { withNeededFormat } from './format.ts';
 import { RecordingError, shortText, wholeNumber } from './recording-fields.ts';
 import { parseBranches } from './stored-branches.ts';
 import { parseStory } from './stored-story.ts';
@@ -44,7 +45,8 @@ function parseTimeline(given: Readonly<Record<string, unknown>>): Timeline {
   const { build, inputs, hash, story, choices } = given;
   if (!Array.isArray(inputs)) throw new RecordingError('"inputs" is missing');
   if (inputs.length > MAX_INPUTS) throw new RecordingError(`it has more than ${MAX_INPUTS} inputs`);
-  return {
+  // 0.11.0 saved tested changes as `kubarium/2`.
+  return withNeededFormat({
     format,
     ...(build === undefined ? {} : { build: hexadecimal(build, 'build') }),
     inputs: inputs.map(parseInput),
@@ -53,17 +55,17 @@ function parseTimeline(given: Readonly<Record<string, unknown>>): Timeline {
     until: wholeNumber(given['until'], 'until'),
     hash: hexadecimal(hash, 'hash'),
     ...(story === undefined ? {} : { story: parseStory(story) }),
-  };
+  });
 }
 
 function parseFormat(format: unknown): Timeline['format'] {
-  if (format === 'kubarium/1' || format === 'kubarium/2') return format;
+  if (format === 'kubarium/1' || format === 'kubarium/2' || format === 'kubarium/3') return format;
   if (typeof format === 'string' && /^kubarium\/[1-9]\d{0,5}$/.test(format))
     throw new RecordingError(
       `it was saved by a newer version in the format "${format}"`,
       'Update Kubarium to open it.',
     );
-  throw new RecordingError('its format is neither "kubarium/1" nor "kubarium/2"');
+  throw new RecordingError('its format is not "kubarium/1", "kubarium/2" or "kubarium/3"');
 }
 
 function parseChoices(value: unknown): Choices {

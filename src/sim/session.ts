@@ -66,8 +66,8 @@ export type InputAction =
 
 /** The inputs of one branch of a run, and their results. */
 export interface Timeline {
-  /** `kubarium/1` names no build and has no story. */
-  readonly format: 'kubarium/1' | 'kubarium/2';
+  /** `kubarium/1` names no build and has no story. `kubarium/3` is `kubarium/2` with a tested change (recording/format.ts). */
+  readonly format: 'kubarium/1' | 'kubarium/2' | 'kubarium/3';
   /** The build that has run these inputs (build.ts). */
   readonly build?: string;
   readonly inputs: readonly Input[];

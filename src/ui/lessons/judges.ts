@@ -1,6 +1,6 @@
-import { messageOf } from '../../proof/actions.ts';
 import type { DrillVerdict } from '../../course/drill-goal.ts';
 import { Judge, type Start } from '../../course/judge.ts';
+import { isTestedChange } from '../../recording/format.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import type { Page } from '../session/page.ts';
@@ -35,7 +35,7 @@ export class Judges {
       for (const { run, from } of list) {
         if (run === undefined || this.#byRun.has(run) || page.state.getState().opened !== opened) continue;
         // A change that Why? has tested rewrites the lesson's setup, so it is a demonstration and not a solution.
-        if (run.work.recording()?.inputs.some((input) => messageOf(input)?.kind === 'edits')) continue;
+        if (run.work.recording()?.inputs.some(isTestedChange)) continue;
         // A new branch starts with its parent's model of this time, and gets the records from then on.
         const { now } = run.trace.getState().live.status;
         const earlier = now === 0 ? [] : this.of(list.find(({ id }) => id === from?.branch)?.run)?.eventsBefore(now);

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { Dashboard } from '../../api/protocols/gateway.ts';
 import type { ReplayMatch } from '../../observe/story/compare.ts';
+import { withNeededFormat } from '../../recording/format.ts';
 import { ChoiceLog } from '../../sim/choices.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
@@ -137,14 +138,14 @@ export class Work {
   /** The run so far. During a replay, it is the whole recording. */
   recording(): Recording | undefined {
     if (this.#replayed !== undefined || this.#start === undefined) return this.#replayed;
-    return {
+    return withNeededFormat({
       ...this.#start,
       inputs: [...this.#inputs],
       choices: this.#allChoices(),
       ...this.#end,
       ...(this.builderStart !== undefined && { view: { builderStart: this.builderStart } }),
       ...(this.#story && { story: this.#story() }),
-    };
+    });
   }
 
   /** The run up to the last action that the hub began, and that action. */
@@ -152,7 +153,8 @@ export class Work {
     const index = this.#inputs.findLastIndex(isAction);
     const last = this.#inputs[index];
     if (last === undefined || this.#start === undefined) return undefined;
-    return { recording: { ...this.#start, inputs: this.#inputs.slice(0, index), until: last.at, hash: '' }, last };
+    const inputs = this.#inputs.slice(0, index);
+    return { recording: withNeededFormat({ ...this.#start, inputs, until: last.at, hash: '' }), last };
   }
 
   #allChoices(): Choices {

@@ -94,7 +94,7 @@ describe('a link', () => {
   });
 
   it('of a later format names the cause', () => {
-    const later = seal('{"format":"kubarium/3"}\n?', { label: 'ff' });
+    const later = seal('{"format":"kubarium/4"}\n?', { label: 'ff' });
     expect(() => open(`r=${later}`)).toThrow('saved by a newer version');
   });
 

@@ -1,4 +1,5 @@
 import { inputsWithout } from '../../../proof/actions.ts';
+import { withNeededFormat } from '../../../recording/format.ts';
 import type { Micros } from '../../../sim/env.ts';
 import type { BranchId, Input, Recording } from '../../../sim/session.ts';
 
@@ -37,5 +38,5 @@ export function planOf(parent: Recording, wish: Wish, shown: Micros): Plan {
   const end = wish.until ?? (without === undefined ? at : parent.until);
   const until = Math.max(at, end, ...added.map((input) => input.at + 1));
   const { story: _story, ...rest } = parent;
-  return { at, recording: { ...rest, inputs, until, hash: '' } };
+  return { at, recording: withNeededFormat({ ...rest, inputs, until, hash: '' }) };
 }
