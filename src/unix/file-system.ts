@@ -408,12 +408,16 @@ export class FileSystem {
     else changeEntry(this.#disk, ...splitPath(host), change, where);
   }
 
-  /** Gives a new file to the process's user. A set-group-id directory passes on its group. */
+  /** Gives a new file to the process's user. A set-group-id directory passes on its group, and that bit to new directories. */
   #own(path: string): void {
     const parent = this.#attributes(splitPath(path)[0] || '/', 'directory');
     const { uid } = this.user;
-    const gid = ((parent.mode ?? 0) & SET_GROUP_ID) === 0 ? this.user.gid : (parent.gid ?? 0);
-    if (uid !== 0 || gid !== 0) this.#setAttributes(path, { uid, gid });
+    const inherits = ((parent.mode ?? 0) & SET_GROUP_ID) !== 0;
+    const gid = inherits ? (parent.gid ?? 0) : this.user.gid;
+    if (inherits && this.#kind(path) === 'directory') {
+      const { mode = 0o755 } = this.#attributes(path, 'directory');
+      this.#setAttributes(path, { uid, gid, mode: mode | SET_GROUP_ID });
+    } else if (uid !== 0 || gid !== 0) this.#setAttributes(path, { uid, gid });
   }
 
   #may(capability: string): boolean {

@@ -37,6 +37,15 @@ export function provisioner(cloud: CloudClient): ControllerProgram {
       if (cache.get(PersistentVolumes, name) !== undefined) return NOTHING;
       const { namespace = '' } = claim.metadata;
       const start = `External provisioner is provisioning volume for claim "${namespace}/${claim.metadata.name}"`;
+      if (claim.spec.selector !== undefined) {
+        const refusal = `failed to provision volume with StorageClass "${classOf(claim)}": claim Selector is not supported`;
+        return {
+          writes: [
+            event(claim, 'Normal', 'Provisioning', start),
+            event(claim, 'Warning', 'ProvisioningFailed', refusal),
+          ],
+        };
+      }
       const creation: Write = {
         do: 'create',
         resource: PersistentVolumes,

@@ -54,6 +54,7 @@ interface Mount extends VolumeMount {
 /** The innermost mount that contains a path. */
 function mountOf(scene: FileScene, path: string): Mount | undefined {
   const [mount] = (containerOf(scene)?.volumeMounts ?? [])
+    .map((each) => ({ ...each, mountPath: each.mountPath.replace(/^(?:\.?\/)?/, '/') }))
     .filter(({ mountPath }) => `${path}/`.startsWith(mountPath.replace(/\/?$/, '/')))
     .sort((a, b) => b.mountPath.length - a.mountPath.length);
   return mount && { ...mount, volume: scene.pod.spec?.volumes?.find(({ name }) => name === mount.name) ?? {} };

@@ -4,6 +4,7 @@ import type { Container, Pod } from '../../api/types.gen.ts';
 import type { GroupLimits } from '../../sim/resources.ts';
 import { changeEntry, splitPath } from '../../unix/attributes.ts';
 import { cpuWeight, MIN_CPU_LIMIT } from '../../unix/control-group.ts';
+import { resolvePath } from '../../unix/file-system.ts';
 import { containerLogName, podLogDirectory } from './container-logs.ts';
 import type { Kubelet } from './context.ts';
 import { expandReferences, makeEnvironment, type PodFacts } from './environment.ts';
@@ -179,7 +180,7 @@ function etcFiles(
   const hosts = `${entries}${aliases === '' ? '' : `\n# Entries added by HostAliases.\n${aliases}`}`;
   const dns = sandbox.dns;
   const resolv = `${(dns?.searches ?? []).length > 0 ? `search ${(dns?.searches ?? []).join(' ')}\n` : ''}${(dns?.servers ?? []).map((server) => `nameserver ${server}\n`).join('')}${(dns?.options ?? []).length > 0 ? `options ${(dns?.options ?? []).join(' ')}\n` : ''}`;
-  const taken = new Set((container.volumeMounts ?? []).map(({ mountPath }) => mountPath));
+  const taken = new Set((container.volumeMounts ?? []).map(({ mountPath }) => resolvePath('/', mountPath)));
   const mounts = [
     { containerPath: '/etc/hosts', hostPath: put('etc-hosts', hosts), readonly: false },
     { containerPath: '/etc/resolv.conf', hostPath: put('resolv.conf', resolv), readonly: false },

@@ -176,7 +176,7 @@ export class Containers {
     const problem =
       initMemoryProblem((memoryLimit ?? Infinity) - tmpfsBytes) ?? startProblem(this.#env.disk, family, content, args);
     if (problem !== undefined) this.#failStart(record, problem);
-    if (content === undefined) createMissingSources(this.#env.disk, args.mounts);
+    createMissingSources(this.#env.disk, args.mounts);
     const cgroup = groupOf(record.config, family, args);
     setLimits(this.#env.disk, id, cgroup.limits);
     // An entrypoint script passes flags on to the image's usual program.
@@ -264,7 +264,7 @@ export class Containers {
 
   #exited(id: string, logPath: string, status: ExitStatus): void {
     this.#children.delete(id);
-    if (status.error !== undefined) this.#parts.logs.write(logPath, `panic: ${status.error}\n`, 'stderr');
+    if (status.error !== undefined) this.#parts.logs.write(logPath, `${status.error}\n`, 'stderr');
     this.#parts.logs.close(logPath);
     const record = this.#records.get(id);
     if (record !== undefined) {
@@ -532,10 +532,15 @@ function followRunLink(disk: Disk, { root, mounts }: ContainerArgs): readonly Mo
   return mounts.map((mount) => ({ ...mount, containerPath: mount.containerPath.replace(/^\/var(?=\/run(\/|$))/, '') }));
 }
 
-/** containerd creates a directory for a mount whose host path is missing, even if the component expects a file there. */
+/** Paths that exist on a real machine, even if the simulated disk has no file for them. */
+const PRESENT_PATHS =
+  /^\/(?:dev|proc|sys|var\/lib\/kubelet\/pods|usr\/share\/zoneinfo|(?:var\/)?run\/(?:containerd|dbus|systemd|udev))\/|^\/etc\/(?:localtime|machine-id|timezone)$/;
+
+/** containerd creates a directory for a mount whose host path is missing, even if the container expects a file there. */
 function createMissingSources(disk: Disk, mounts: readonly MountPoint[]): void {
   const host = new FileSystem(disk, '', new Map(), []);
-  for (const { hostPath } of mounts) if (host.kind(hostPath) === undefined) makeHostDirectory(disk, hostPath);
+  for (const { hostPath } of mounts)
+    if (!PRESENT_PATHS.test(hostPath) && host.kind(hostPath) === undefined) makeHostDirectory(disk, hostPath);
 }
 
 export function toJson(args: object): JsonObject {

@@ -22,6 +22,7 @@ function backendOf(task: Task): Backend {
   return {
     name: variable('PROVISIONER_NAME'),
     async provision({ claim, storageClass, name }) {
+      if (claim.spec.selector !== undefined) throw new Error('claim Selector is not supported');
       const pattern = storageClass.parameters?.['pathPattern'];
       const { namespace = '', name: claimName } = claim.metadata;
       const folder = pattern === undefined ? `${namespace}-${claimName}-${name}` : expand(pattern, claim);

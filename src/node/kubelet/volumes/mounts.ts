@@ -2,7 +2,7 @@ import type { Mount } from '../../../api/protocols/cri.ts';
 import type { Container, Pod, VolumeMount } from '../../../api/types.gen.ts';
 import type { Disk } from '../../../sim/env.ts';
 import { changeEntry, entriesOf, splitPath, writeEntries } from '../../../unix/attributes.ts';
-import { FileSystem } from '../../../unix/file-system.ts';
+import { FileSystem, resolvePath } from '../../../unix/file-system.ts';
 import type { Kubelet } from '../context.ts';
 import { ConfigError, expandReferences } from '../environment.ts';
 import { uidOf } from '../format.ts';
@@ -22,7 +22,7 @@ export function mountsOf(
   return (container.volumeMounts ?? []).flatMap((mount, index) => {
     const volume = (pod.spec.volumes ?? []).find(({ name }) => name === mount.name);
     if (volume === undefined) return [];
-    const containerPath = mount.mountPath.replace(/\/+$/, '') || '/';
+    const containerPath = resolvePath('/', mount.mountPath);
     const image = volume.image?.reference;
     if (image !== undefined) {
       const imageSubPath = subPathOf(mount, variables);
@@ -43,9 +43,11 @@ export function mountsOf(
   });
 }
 
-/** The container's devices: raw block volumes. */
+/** The container's devices: raw block volumes. Throws ConfigError. */
 export function devicesOf(kubelet: Kubelet, pod: Pod, container: Container): readonly Mount[] {
   return (container.volumeDevices ?? []).flatMap(({ name, devicePath }) => {
+    if (!devicePath.startsWith('/'))
+      throw new ConfigError(`error DevicePath \`${devicePath}\` must be an absolute path`);
     const volume = (pod.spec.volumes ?? []).find((candidate) => candidate.name === name);
     const hostPath = volume === undefined ? undefined : claimedPath(kubelet, pod, volume);
     if (volume === undefined || hostPath === undefined) return [];

@@ -10,7 +10,7 @@ import { allContainers, uidOf } from '../format.ts';
 import { ClaimError, volumeOfClaim } from './claims.ts';
 import { expandVolume, formatDisk } from './expand.ts';
 import { checkHostPath } from './host-path.ts';
-import { fsGroupOf, SET_GROUP_ID } from './ownership.ts';
+import { applyFsGroup } from './ownership.ts';
 import { mountNfs, unmountNfs } from './nfs.ts';
 import { podDirectory, VolumeError } from './plugin.ts';
 
@@ -46,8 +46,18 @@ export async function mountClaim(kubelet: Kubelet, pod: Pod, volume: Volume): Pr
   // The node's status must name the disk before it is mounted.
   kubelet.persistent.set(key, mount);
   const path = await find(kubelet, pod, found);
+  if (!isDevice && takesFsGroup(kubelet, volume, found, path)) applyFsGroup(kubelet.env.disk, pod, path);
   if (disk !== '' && !isDevice) await expandVolume(kubelet, pod, volume, path);
   kubelet.persistent.set(key, isDevice ? { ...mount, isDevice, path: deviceIn(kubelet, path) } : { ...mount, path });
+}
+
+/** hostPath and NFS volumes keep their owners. */
+function takesFsGroup({ persistent }: Kubelet, volume: Volume, { spec }: PersistentVolume, path: string): boolean {
+  if (volume.persistentVolumeClaim?.readOnly === true) return false;
+  // The first Pod that mounts a local volume decides its group.
+  if (spec.local !== undefined) return ![...persistent.values()].some((mount) => mount.path === path);
+  // The driver has the default fsGroupPolicy, ReadWriteOnceWithFSType.
+  return spec.csi !== undefined && (spec.accessModes ?? []).some((mode) => mode.startsWith('ReadWriteOnce'));
 }
 
 /** Throws ClaimError. */
@@ -118,8 +128,8 @@ async function findLocal({ env }: Kubelet, _pod: Pod, { metadata, spec }: Persis
 }
 
 /** Models the kubelet's part of pkg/volume/csi. */
-async function findDisk({ env, node, config }: Kubelet, pod: Pod, volume: PersistentVolume): Promise<string> {
-  const { csi, accessModes } = volume.spec;
+async function findDisk({ env, node, config }: Kubelet, _pod: Pod, volume: PersistentVolume): Promise<string> {
+  const { csi } = volume.spec;
   const name = uniqueVolumeName(volume);
   if (csi?.driver !== Cloud.driver)
     throw new VolumeError(
@@ -136,10 +146,6 @@ async function findDisk({ env, node, config }: Kubelet, pod: Pod, volume: Persis
   if (entriesOf(env.disk, path)['.'] === undefined) throw new NotAttached();
   if (volume.spec.volumeMode === 'Block') return path;
   formatDisk(env.disk, path, volume);
-  const gid = fsGroupOf(pod);
-  // Files of a shared disk keep their group, as with the policy ReadWriteOnceWithFSType.
-  if (gid !== undefined && accessModes?.length === 1)
-    changeEntry(env.disk, path, '.', { mode: 0o775 | SET_GROUP_ID, gid });
   return path;
 }
 

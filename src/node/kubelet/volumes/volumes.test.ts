@@ -88,6 +88,27 @@ describe('a volume', () => {
     expect(log).toMatch(/^bin dev etc home host .*\nbin boot dev .*\n(.*\n)*kubernetes\n/);
   });
 
+  it('with a relative or untidy mountPath is mounted under the root', async () => {
+    const volumeMounts = ['etc/game', './a/', '/b//c'].map((mountPath) => ({ name: 'v', mountPath }));
+    const line = 'echo one >/etc/game/f; cat /a/f /b/c/f';
+    const container = { volumeMounts, workingDir: '/tmp' };
+    expect(await logOf(line, { volumes: [{ name: 'v', emptyDir: {} }] }, container)).toBe('one\none\n');
+  });
+
+  it('creates a missing hostPath without a type, unless a real machine would have it', async () => {
+    const paths = ['/', '/srv/notes', '/etc/localtime', '/run/containerd/containerd.sock'];
+    const volumes = paths.map((path, i) => ({ name: `v${i}`, hostPath: { path } }));
+    const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
+    const line = `for path in ${paths.join(' ')}; do test -d /v0$path && echo $path; done`;
+    expect(await logOf(line, { volumes }, { volumeMounts })).toBe('/\n/srv/notes\n');
+  });
+
+  it('passes its fsGroup on to files in new directories', async () => {
+    const spec = { securityContext: { runAsUser: 1001, fsGroup: 123 }, volumes: [{ name: 'v', emptyDir: {} }] };
+    const line = 'mkdir -p /v/a/b; touch /v/a/b/f; stat -c %g /v/a/b/f';
+    expect(await logOf(line, spec, { volumeMounts: [{ name: 'v', mountPath: '/v' }] })).toBe('123\n');
+  });
+
   it('keeps bytes that are no text', () => {
     const { k = '' } = decodeAll({ k: '3sr+utD+/w==' });
     expect([...textToBytes(k)]).toEqual([0xde, 0xca, 0xfe, 0xba, 0xd0, 0xfe, 0xff]);
