@@ -16,7 +16,6 @@ import { LongestFirst } from './scripts/test/longest-first.ts';
 import { selectedTiers, titlePattern, unitTestFiles } from './scripts/test/tiers.ts';
 import { V8_FLAGS } from './scripts/test/v8-flags.mjs';
 import { UNIT_WORKERS } from './scripts/test/workers.ts';
-import { GatewayNames } from './src/api/protocols/page-gateway.ts';
 import { isolation } from './src/gateway/isolation.ts';
 import { gatewayPlugin } from './src/gateway/vite-gateway.ts';
 import { SINGLE_FILE } from './src/lib/carried-contents.ts';
@@ -48,7 +47,7 @@ function offlineFiles(): Plugin {
           (path) => path !== worker && !path.endsWith('index.html') && !path.endsWith(SINGLE_FILE),
         );
         const names = files.map((path) => relative(dir, path).replaceAll('\\', '/'));
-        const known = { FILES: names, BUILD: hash.digest('hex').slice(0, 12), SECRET: GatewayNames.meta };
+        const known = { FILES: names, BUILD: hash.digest('hex').slice(0, 12) };
         const head = Object.entries(known).map(([name, value]) => `const ${name}=${JSON.stringify(value)};\n`);
         await writeFile(worker, head.join('') + (await readFile(worker, 'utf8')));
       },

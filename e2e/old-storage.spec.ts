@@ -68,7 +68,7 @@ for (const { version, exams } of RELEASES)
     const [, own = '', invitation = ''] = /Kubarium: (\S+)[^]*link: (\S+)/.exec(printed) ?? [];
     const dialog = page.getByRole('dialog');
 
-    await page.goto(`${own}icon.svg`);
+    await page.goto(new URL('icon.svg', own).href);
     await fillDatabases(page, version, exams);
     await fillLocalStorage(page, {
       ...JSON.parse(textOf(version, 'settings.json')),
@@ -121,7 +121,7 @@ for (const { version, exams } of RELEASES)
     await test.step('an exam in progress', async () => {
       const [key, attempt] = must(Object.entries<string>(JSON.parse(exams))[0]);
       await page.clock.setFixedTime(JSON.parse(attempt).deadline - 10 * 60_000);
-      await page.goto(`${own}#exam=ckad&attempt=${key}`);
+      await page.goto(new URL(`/#exam=ckad&attempt=${key}`, own).href);
       await expect(page.getByRole('timer')).toHaveText('0:10:00');
       await expect(taskButtons(page)).toHaveCount(3);
       await expect(taskButtons(page).first()).toHaveAccessibleName(/flagged/);

@@ -7,7 +7,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
-import { choose, dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
+import { BARE, booted, choose, dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
 import { openProxy } from './kubectl-proxy.ts';
 import { waitForOutput } from './processes.ts';
 import { replayInNode } from './replay.ts';
@@ -33,6 +33,12 @@ const test = base.extend<object, { server: string }>({
     { scope: 'worker' },
   ],
   baseURL: ({ server }, use) => use(server),
+  // As after a visit to the printed address.
+  storageState: ({ server }, use) => {
+    const { origin, searchParams } = new URL(server);
+    const localStorage = [{ name: 'kubarium.gateway-token', value: searchParams.get('token') ?? '' }];
+    return use({ cookies: [], origins: [{ origin, localStorage }] });
+  },
 });
 
 test.skip(process.platform === 'win32', 'needs sh and file modes, which Windows lacks');
@@ -99,7 +105,6 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const cluster = await openCluster(page, '#controlPlanes=1&workers=2&placement=workers');
-  expect(await page.locator('meta[name="kubarium-door"]').count()).toBe(0);
   await expect(cluster.target('machine:door')).toHaveCount(0);
   const kubeconfig = await connectDialog(page, 'yours');
   expect(statSync(kubeconfig).mode & 0o777).toBe(0o600);
@@ -178,7 +183,7 @@ test('one page has the gateway at a time: another page can take it, and gives it
   expect({ code, text }).toEqual({
     code: 1,
     text: expect.stringMatching(
-      /^Error from server \(ServiceUnavailable\): no page is open: open http\S+ in a browser\n$/,
+      /^Error from server \(ServiceUnavailable\): no page is open: open the address that Kubarium printed \(http\S+token=\.{3}\) in a browser\n$/,
     ),
   });
 });
@@ -206,6 +211,52 @@ test('a new run gets the gateway, and a run without a gateway says so @sweep', a
   await expect(page.locator('[data-target="machine:door"]')).toHaveCount(0);
   await page.keyboard.press('u');
   await expect(page.locator('[data-gateway="without"]')).toBeVisible();
+});
+
+test.describe('in a browser that has never had the token', () => {
+  test.use({
+    storageState: { cookies: [], origins: [] },
+    serviceWorkers: 'allow',
+    permissions: ['clipboard-read', 'clipboard-write'],
+  });
+
+  test('only the printed address connects, and its token stays out of links and caches', async ({ page, server }) => {
+    const { origin, searchParams } = new URL(server);
+    const token = searchParams.get('token') ?? '';
+    const expectGateway = async (kind: string, tab = page): Promise<void> => {
+      await booted(tab);
+      await choose(tab, 'Connect kubectl');
+      await expect(tab.locator(`[data-gateway="${kind}"]`)).toBeVisible();
+    };
+    await page.goto(`${server.slice(0, -1)}${BARE}`);
+    await expectGateway('locked');
+    await expect(page.getByRole('dialog')).toContainText('open the address that');
+
+    await page.goto(`${server}${BARE}`);
+    await expectGateway('yours');
+    expect(page.url()).toBe(`${origin}/${BARE}`);
+    await page.reload();
+    await expectGateway('yours');
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByRole('button', { name: 'Copy a link' }).click();
+    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(`${origin}/#`);
+    expect(JSON.stringify(await recordingOf(page))).not.toContain(token);
+
+    // An outdated address from the browser's history must not replace the working token.
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    const tab = await page.context().newPage();
+    await tab.goto(`${origin}/?token=outdated${BARE}`);
+    await expectGateway('held', tab);
+    await tab.goto(`${server}${BARE}`);
+    await expectGateway('held', tab);
+    const cached = await tab.evaluate(async () => {
+      const cache = await caches.open((await caches.keys())[0] ?? '');
+      return [...(await cache.keys()).map(({ url }) => url), await (await cache.match('./'))?.text()].join();
+    });
+    expect(cached).toContain('<title>');
+    expect(cached).not.toContain(token);
+  });
 });
 
 test('a real kubectl reaches the shown branch @sweep', async ({ page }) => {

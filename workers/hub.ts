@@ -197,12 +197,14 @@ const hub: HubWorker = {
           link?.leave();
           return tell({ kind: 'without' });
         }
+        const { url, token } = offer;
+        if (token === undefined) return tell({ kind: 'locked' });
         const { inputs: all } = await session.export();
         if (behindGateway?.session !== session) link?.shut();
         behindGateway = { session, tell };
         link ??= new GatewayLink({
           tell: (state) => behindGateway?.tell(state),
-          connect: (handlers) => connectGateway(offer, handlers),
+          connect: (handlers) => connectGateway(url, token, handlers),
         });
         link.open(session, all, gatewayPkiOf(topology, seed, epoch));
       },

@@ -7,8 +7,6 @@ import type { Step, StepResult } from '../src/ui/saved-work/offline.ts';
 declare const FILES: readonly string[];
 /** Names this build. */
 declare const BUILD: string;
-/** Names the element that holds the secret of the server's gateway. */
-declare const SECRET: string;
 
 interface ExtendableEvent extends Event {
   waitUntil(work: Promise<unknown>): void;
@@ -63,7 +61,7 @@ self.addEventListener('fetch', (event) => {
 
 /** It downloads only the page. An older whole build serves offline visits until this one is whole. */
 async function install(): Promise<void> {
-  const page = await pageWithoutSecret();
+  const page = await load(scope);
   const cache = await caches.open(CACHE);
   await cache.put(PARTIAL, new Response());
   await cache.put(scope, page);
@@ -159,16 +157,6 @@ async function load(url: string): Promise<Response> {
   const response = await fetch(url, { cache: isAsset(url) ? 'default' : 'no-cache' });
   if (!response.ok) throw new Error(`The server returned ${response.status} for ${url}.`);
   return response;
-}
-
-/** A server with a gateway puts its secret into the page. It must not outlive that page. */
-async function pageWithoutSecret(): Promise<Response> {
-  const response = await load(scope);
-  const html = (await response.text()).replace(new RegExp(`<meta[^>]*${SECRET}[^>]*>`, 'g'), '');
-  if (html.includes(SECRET)) throw new Error('the page still holds the secret of its gateway');
-  const headers = new Headers(response.headers);
-  for (const name of ['content-length', 'content-encoding']) headers.delete(name);
-  return new Response(html, { headers });
 }
 
 /** Another tab may run an old build and load its files later. */

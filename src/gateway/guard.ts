@@ -2,7 +2,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { GatewayNames } from '../api/protocols/page-gateway.ts';
 
-/** 256 random bits: what the page and its server share, and from which a cluster's private keys are made. */
+/** 256 random bits: the gateway's token, or the source of a cluster's private keys. */
 export function newSecret(): string {
   return randomBytes(32).toString('hex');
 }
@@ -27,23 +27,12 @@ export function isFromProgram({ headers }: IncomingMessage): boolean {
   return origin === undefined || (origin === GO_ORIGIN && headers.upgrade?.toLowerCase() === 'websocket');
 }
 
-/**
- * Whether the requested page may learn the secret: only a page of its own on this machine may. This excludes a name that was
- * rebound to this address, clients on other machines, and other sites that frame or fetch the page.
- */
-export function mayBePage({ headers, socket }: IncomingMessage): boolean {
-  const into = headers['sec-fetch-dest'];
-  // The page's service worker fetches the document for the browser. No script can set this mode.
-  const forPage = into === 'empty' && headers['sec-fetch-mode'] === 'navigate';
-  return isLocal(headers.host, socket.remoteAddress) && (into === undefined || into === 'document' || forPage);
-}
-
-/** Whether a page of this server makes this connection: its Origin says so, and it knows the secret. */
-export function isPage({ headers, socket }: IncomingMessage, secret: string): boolean {
+/** Whether a page of this server makes this connection: its Origin says so, and it has the token. */
+export function isPage({ headers, socket }: IncomingMessage, token: string): boolean {
   const { host = '', origin } = headers;
   if (!isLocal(host, socket.remoteAddress) || !isOrigin(origin, host)) return false;
   const offered = (headers['sec-websocket-protocol'] ?? '').split(',').map((name) => name.trim());
-  return offered[0] === GatewayNames.protocol && offered.length === 2 && isSame(offered[1] ?? '', secret);
+  return offered[0] === GatewayNames.protocol && offered.length === 2 && isSame(offered[1] ?? '', token);
 }
 
 function isOrigin(origin: string | undefined, host: string): boolean {

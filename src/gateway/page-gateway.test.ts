@@ -1,5 +1,5 @@
 import { chmodSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { createServer, request as ask, type IncomingMessage, type Server } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -8,9 +8,11 @@ import { WebSocket } from 'ws';
 import { GatewayNames as Names, parseToPage, type GatewayPki, type ToPage } from '../api/protocols/page-gateway.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { gatewayPkiOf } from '../cluster/provision.ts';
+import { newSecret } from './guard.ts';
 import { listenLocally } from './listen.ts';
 import { openPageGateway, type PageGateway } from './page-gateway.ts';
 
+const TOKEN = newSecret();
 const HTML = '<!doctype html>\n<html>\n  <head>\n  </head>\n</html>\n';
 
 /** The certificates of two clusters. */
@@ -28,12 +30,12 @@ let kubeconfig: string;
 
 beforeEach(async () => {
   kubeconfig = join(mkdtempSync(join(tmpdir(), 'kubarium-page-')), 'kubeconfig');
-  server = createServer((request, response) => response.end(gateway.html(request, HTML)));
+  server = createServer((_, response) => response.end(gateway.html(HTML)));
   server.on('upgrade', (request, socket, head) => {
     if (!gateway.upgrade(request, socket, head)) socket.destroy();
   });
   port = await listenLocally(server, 0);
-  gateway = await openPageGateway({ page: `http://127.0.0.1:${port}/`, kubeconfig });
+  gateway = await openPageGateway({ page: `http://127.0.0.1:${port}/`, token: TOKEN, kubeconfig });
 });
 
 afterEach(async () => {
@@ -41,21 +43,6 @@ afterEach(async () => {
   server.closeAllConnections();
   server.close();
 });
-
-function html(headers: Record<string, string> = {}): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const sent = ask({ host: '127.0.0.1', port, path: '/', headers, agent: false }, (response: IncomingMessage) => {
-      let text = '';
-      response.on('data', (data: Buffer) => (text += data.toString()));
-      response.on('end', () => resolve(text));
-    });
-    sent.on('error', reject);
-    sent.end();
-  });
-}
-
-const secretIn = (text: string): string | undefined =>
-  new RegExp(`<meta name="${Names.meta}" content="(\\w+)" />`).exec(text)?.[1];
 
 class TestPage {
   readonly socket: WebSocket;
@@ -74,7 +61,7 @@ class TestPage {
   }
 
   static async open(ownPki = pki): Promise<TestPage> {
-    const page = new TestPage(socketWith({}, secretIn(await html()) ?? ''));
+    const page = new TestPage(socketWith({}, TOKEN));
     await new Promise((resolve, reject) => page.socket.once('open', resolve).once('error', reject));
     page.say({ page: 'open', above: 0, pki: ownPki });
     await page.until(() => page.standing());
@@ -114,21 +101,26 @@ class TestPage {
   }
 }
 
-function socketWith(headers: Record<string, string>, secret: string): WebSocket {
-  return new WebSocket(`ws://127.0.0.1:${port}${Names.path}`, [Names.protocol, secret], {
+function socketWith(headers: Record<string, string>, token: string): WebSocket {
+  return new WebSocket(`ws://127.0.0.1:${port}${Names.path}`, [Names.protocol, token], {
     headers: { origin: `http://127.0.0.1:${port}`, ...headers },
   });
 }
 
+function statusOf(socket: WebSocket): Promise<unknown> {
+  return new Promise((resolve) => {
+    socket.on('unexpected-response', (_request, response) => resolve(response.statusCode));
+    socket.on('open', () => resolve('it was let in'));
+    socket.on('error', () => undefined);
+  }).finally(() => socket.terminate());
+}
+
 describe('who may be the page', () => {
-  it('only a page that was served to this computer as itself learns the secret', async () => {
-    expect(secretIn(await html())).toMatch(/^[0-9a-f]{64}$/);
-    expect(secretIn(await html({ 'sec-fetch-dest': 'document', host: `localhost:${port}` }))).toBeDefined();
-    expect(await html({ host: 'rebound.example' })).toBe(HTML);
-    expect(await html({ 'sec-fetch-dest': 'iframe' })).toBe(HTML);
-    expect(await html({ 'sec-fetch-dest': 'empty', 'sec-fetch-mode': 'cors' })).toBe(HTML);
-    // Through the page's own service worker.
-    expect(secretIn(await html({ 'sec-fetch-dest': 'empty', 'sec-fetch-mode': 'navigate' }))).toBeDefined();
+  it('any user of the computer can fetch the page, but nothing in it opens the gateway', async () => {
+    const html = await (await fetch(`http://127.0.0.1:${port}/`)).text();
+    const [, content = ''] = /content="(\w+)"/.exec(html) ?? [];
+    expect(html).not.toContain(TOKEN);
+    expect(await statusOf(socketWith({}, content))).toBe(403);
   });
 
   it.each([
@@ -136,17 +128,9 @@ describe('who may be the page', () => {
     ['another port of this computer', { origin: 'http://127.0.0.1:1' }],
     ['a sandboxed frame', { origin: 'null' }],
     ['a rebound name', { host: 'rebound.example', origin: 'http://rebound.example' }],
-    ['a page with a wrong secret', {}],
+    ['a page with a wrong token', {}],
   ])('%s: 403', async (name, headers) => {
-    const right = secretIn(await html()) ?? '';
-    const socket = socketWith(headers, name.includes('wrong') ? right.replace(/./g, '0') : right);
-    const status = await new Promise((resolve) => {
-      socket.on('unexpected-response', (_request, response) => resolve(response.statusCode));
-      socket.on('open', () => resolve('it was let in'));
-      socket.on('error', () => undefined);
-    });
-    expect(status).toBe(403);
-    socket.terminate();
+    expect(await statusOf(socketWith(headers, name.includes('wrong') ? newSecret() : TOKEN))).toBe(403);
   });
 
   it('the address of clients is no way to be a page, and what a page says before it has the gateway is nobody’s', async () => {
@@ -173,7 +157,7 @@ describe('one page at a time', () => {
     expect(await answer.json()).toMatchObject({
       kind: 'Status',
       reason: 'ServiceUnavailable',
-      message: `no page is open: open http://127.0.0.1:${port}/ in a browser`,
+      message: `no page is open: open the address that Kubarium printed (http://127.0.0.1:${port}/?token=...) in a browser`,
     });
   });
 
@@ -285,7 +269,7 @@ describe('what the page is told', () => {
     const before = join(mkdtempSync(join(tmpdir(), 'kubarium-page-')), 'kubeconfig');
     writeFileSync(before, 'old');
     chmodSync(before, 0o644);
-    const other = await openPageGateway({ page: '', kubeconfig: before });
+    const other = await openPageGateway({ page: '', token: TOKEN, kubeconfig: before });
     expect(statSync(before).mode & 0o777).toBe(0o600);
     expect(readFileSync(before, 'utf8')).toContain(other.address);
     await other.close();

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { gatewayInputText } from '../api/protocols/gateway.ts';
 import {
+  digestOfToken,
   GatewayNames as Names,
   parseFromPage,
   type GatewayPki,
@@ -13,7 +14,7 @@ import {
 import { gatewayPkiOf } from '../cluster/provision.ts';
 import type { IsShared } from './client-credentials.ts';
 import { GatewayServer, type GatewayLimits } from './gateway-server.ts';
-import { isPage, mayBePage, newSecret } from './guard.ts';
+import { isPage, newSecret } from './guard.ts';
 import { kubeconfigOf, writeKubeconfig } from './kubeconfig.ts';
 import { listenLocally } from './listen.ts';
 import { statusBody } from './status-body.ts';
@@ -30,8 +31,10 @@ const BACKLOG_LIMIT = 512 * 1024 * 1024;
 const TELL_TIME = 300;
 
 export interface PageGatewayOptions {
-  /** The page's address. Clients get it while no page is open. */
+  /** The page's address without the token, because even anonymous clients get it while no page is open. */
   readonly page: string;
+  /** A page needs it to connect. Other users of the computer can fetch the page, so only the printed address has it. */
+  readonly token: string;
   /** The file for the kubeconfig. */
   readonly kubeconfig: string;
   readonly limits?: Partial<GatewayLimits>;
@@ -51,6 +54,9 @@ export function kubeconfigFor(root: string, port: number): string {
   return join(root, '.cache', `kubeconfig-${port}`);
 }
 
+/** The address to print for the user. */
+export const addressWithToken = (page: string, token: string): string => `${page}?${Names.token}=${token}`;
+
 /** Opens a gateway, at a port of its own, to the cluster in the page that owns the gateway. */
 export async function openPageGateway(options: PageGatewayOptions): Promise<PageGateway> {
   const made = new PageGateway(options);
@@ -61,8 +67,6 @@ export async function openPageGateway(options: PageGatewayOptions): Promise<Page
 /** A gateway to the cluster in a page. The page's own server passes upgrades and index.html through it. */
 export class PageGateway {
   readonly #options: PageGatewayOptions;
-  /** Only a page of this server knows it. */
-  readonly #secret = newSecret();
   /** No run has a part in these certificates. */
   readonly #ownPki = gatewayPkiOf({ secret: newSecret() }, 0, Date.now() * 1_000);
   readonly #gateway: GatewayServer;
@@ -110,15 +114,15 @@ export class PageGateway {
     this.#teller = setInterval(() => this.#tellOfClients(), TELL_TIME).unref();
   }
 
-  /** Adds the secret to the page if this request may have it. */
-  html(request: IncomingMessage, html: string): string {
-    if (!mayBePage(request)) return html;
-    return html.replace('<head>', `<head>\n    <meta name="${Names.meta}" content="${this.#secret}" />`);
+  /** Tells the page that its server has a gateway. */
+  html(html: string): string {
+    const meta = `<meta name="${Names.meta}" content="${digestOfToken(this.#options.token)}" />`;
+    return html.replace('<head>', `<head>\n    ${meta}`);
   }
 
   /** Whether a page of this server makes this connection. */
   isPage(request: IncomingMessage): boolean {
-    return isPage(request, this.#secret);
+    return isPage(request, this.#options.token);
   }
 
   /** Takes an upgrade of the page's server if it is for the gateway. */
@@ -126,7 +130,11 @@ export class PageGateway {
     if ((request.url ?? '').split('?')[0] !== Names.path) return false;
     socket.on('error', () => socket.destroy());
     if (!this.isPage(request))
-      reject(socket, 403, statusBody(403, 'forbidden: only a page from this server can connect to the gateway'));
+      reject(
+        socket,
+        403,
+        statusBody(403, 'forbidden: the gateway needs the token from the address that Kubarium printed'),
+      );
     else if (this.#pages.size >= PAGE_LIMIT) reject(socket, 429, statusBody(429, 'too many pages are open'));
     else this.#sockets.handleUpgrade(request, socket, head, (client) => this.#join(client, request));
     return true;
@@ -141,7 +149,7 @@ export class PageGateway {
   #closed(): string | undefined {
     if (this.#owner?.run !== undefined) return undefined;
     return this.#owner === undefined
-      ? `no page is open: open ${this.#options.page} in a browser`
+      ? `no page is open: open the address that Kubarium printed (${addressWithToken(this.#options.page, '...')}) in a browser`
       : 'the page is about to start another cluster';
   }
 

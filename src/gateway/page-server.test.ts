@@ -16,7 +16,7 @@ for (const name of ['index.html', 'offline.js', 'font.woff2', 'assets/a.js', 'as
 afterAll(() => rmSync(site, { recursive: true }));
 
 describe.each([false, true])("the page's server (for a class: %s)", async (isRemote) => {
-  const server = createServer(createSiteHandler(site, { html: (_, html) => `secret ${html}`, isRemote }));
+  const server = createServer(createSiteHandler(site, { html: (html) => `extras ${html}`, isRemote }));
   const port = await listenLocally(server, 0);
   afterAll(() => void server.close().closeAllConnections());
 
@@ -49,10 +49,10 @@ describe.each([false, true])("the page's server (for a class: %s)", async (isRem
     }
   });
 
-  it('compresses neither the page with the secret nor a font', async () => {
-    for (const path of ['/', '/index.html?secret', '/assets/../index.html']) {
+  it('adds its extras to the page under every path, and does not compress a font', async () => {
+    for (const path of ['/', '/index.html?token=a', '/assets/../index.html']) {
       const { headers, body } = await ask(path, { 'accept-encoding': 'br, gzip', 'if-none-match': '*' });
-      expect(String(body)).toBe(`secret ${CODE}`);
+      expect(String(body)).toBe(`extras ${CODE}`);
       expect([headers['cache-control'], headers.etag]).toEqual(['no-store', undefined]);
     }
     expect(String((await ask('/font.woff2', { 'accept-encoding': 'br, gzip' })).body)).toBe(CODE);

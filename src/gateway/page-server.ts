@@ -34,9 +34,7 @@ export type PageExtras = Pick<PageGateway, 'html' | 'upgrade'>;
 
 /** Serves the built page in the folder `site`. The gateway opens later than the server, because it needs the server's address. */
 export function createPageServer(site: string, gateway: () => PageExtras | undefined): Server {
-  const server = createServer(
-    createSiteHandler(site, { html: (request, html) => gateway()?.html(request, html) ?? html }),
-  );
+  const server = createServer(createSiteHandler(site, { html: (html) => gateway()?.html(html) ?? html }));
   server.on('upgrade', (request, socket, head) => {
     if (gateway()?.upgrade(request, socket, head) !== true) socket.destroy();
   });
@@ -44,7 +42,7 @@ export function createPageServer(site: string, gateway: () => PageExtras | undef
 }
 
 export interface SiteOptions {
-  /** Changes index.html for a request. */
+  /** Adds this server's elements to index.html. */
   readonly html: PageExtras['html'];
   /** The file for the path `/`. */
   readonly front?: string;
@@ -58,7 +56,7 @@ export function createSiteHandler(
 ): RequestListener {
   const index = join(site, 'index.html');
   const page = readFileSync(index, 'utf8');
-  // Another site could show the page in a frame and trick users into clicks. embed.html has no gateway and no secret.
+  // Another site could show the page in a frame and trick users into clicks. embed.html has no gateway.
   const headers = commonHeaders(page, "; frame-ancestors 'none'");
   const embedHeaders = { ...commonHeaders(page, ''), 'cross-origin-resource-policy': 'cross-origin' };
   const compressed = new CompressedFiles();
@@ -76,8 +74,7 @@ export function createSiteHandler(
       ...(isRemote ? {} : isolation),
     };
     if (file !== index) return sendFile(request, response, file, head, compressed);
-    // This page can hold a secret. It is never compressed, so its length says nothing about the secret.
-    const body = html(request, readFileSync(index, 'utf8'));
+    const body = html(readFileSync(index, 'utf8'));
     response.writeHead(200, { ...head, 'content-length': Buffer.byteLength(body) }).end(body);
   };
   // A new build can remove a file while it is read. The end of the connection tells the browser.

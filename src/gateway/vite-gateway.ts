@@ -2,14 +2,20 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
 import { join, resolve } from 'node:path';
 import type { Connect, Plugin, PreviewServer, ViteDevServer } from 'vite';
+import { newSecret } from './guard.ts';
 import { kubeconfigCommand } from './kubeconfig.ts';
-import { kubeconfigFor, openPageGateway, type PageGateway } from './page-gateway.ts';
+import { addressWithToken, kubeconfigFor, openPageGateway, type PageGateway } from './page-gateway.ts';
+
+/** Vite's own list, which setting `fs.deny` replaces. */
+const VITE_DENIES = ['.env', '.env.*', '*.{crt,pem,key,p12,pfx,cer,der}', '.npmrc', '.yarnrc.yml', '**/.git/**'];
 
 /** `npm run dev` and `npm run preview` offer the gateway of `npm start`. */
 export function gatewayPlugin(): Plugin {
   return {
     name: 'kubarium-gateway',
     apply: 'serve',
+    // The dev server gives any file of the checkout to any user of the computer, whatever the file's mode.
+    config: () => ({ server: { fs: { deny: [...VITE_DENIES, '**/.cache/kubeconfig*', 'kubeconfig'] } } }),
     configureServer(server) {
       const read = async (url: string): Promise<string> =>
         server.transformIndexHtml(url, await readFile(join(server.config.root, 'index.html'), 'utf8'));
@@ -27,9 +33,20 @@ function offerGateway(server: ViteDevServer | PreviewServer, read: (url: string)
   // A server that others (vitest) only use for its modules listens nowhere.
   if (httpServer === null) return;
   let gateway: PageGateway | undefined;
+  const token = newSecret();
+  const { printUrls } = server;
+  server.printUrls = () => {
+    const urls = server.resolvedUrls;
+    if (urls !== null) urls.local = urls.local.map((url) => addressWithToken(url.replace(/\?.*/, ''), token));
+    printUrls();
+  };
   httpServer.once('listening', () => {
     const { address, port } = listening(httpServer);
-    void openPageGateway({ page: `http://${address}:${port}/`, kubeconfig: kubeconfigFor(config.root, port) }).then(
+    void openPageGateway({
+      page: `http://${address}:${port}/`,
+      token,
+      kubeconfig: kubeconfigFor(config.root, port),
+    }).then(
       (opened) => {
         gateway = opened;
         config.logger.info(`  ➜  kubectl: ${kubeconfigCommand(opened.kubeconfig)}`);
@@ -52,7 +69,7 @@ function indexHtml(
     if (offered === undefined || request.method !== 'GET' || !/^\/(index\.html)?([?#]|$)/.test(url)) return next();
     void read(url).then((html) => {
       response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' });
-      response.end(offered.html(request, html));
+      response.end(offered.html(html));
     }, next);
   };
 }

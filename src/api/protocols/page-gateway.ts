@@ -1,11 +1,21 @@
 // How the page that shows a cluster and the server that the page came from let real clients in: text messages over a WebSocket.
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { isObject } from '../../lib/json.ts';
 
 /**
- * `meta`: the element in which a server tells its page the secret; without it there is no gateway. `path`: where the page
- * connects, at its own server. `protocol`: the WebSocket's; the secret is offered beside it, so that it is in no address.
+ * `meta`: the element in which a server with a gateway puts its token's digest. `token`: the query parameter in the address that the
+ * server prints. `path`: where the page connects, at its own server. `protocol`: the WebSocket's; the token is offered beside it.
  */
-export const GatewayNames = { meta: 'kubarium-door', path: '/door', protocol: 'kubarium-door' } as const;
+export const GatewayNames = {
+  meta: 'kubarium-door',
+  token: 'token',
+  path: '/door',
+  protocol: 'kubarium-door',
+} as const;
+
+/** Anyone may read this. It lets a page tell the running server's token from an outdated or truncated one. */
+export const digestOfToken = (token: string): string => bytesToHex(sha256(utf8ToBytes(token)));
 
 /** How this page stands to the gateway. */
 export type Standing = 'yours' | 'held';

@@ -1,9 +1,10 @@
 import type { Server } from 'node:http';
 import { dirname, join, resolve } from 'node:path';
 import { sharedRuns } from '../../class/relay/shared-runs.ts';
+import { newSecret } from '../../gateway/guard.ts';
 import { kubeconfigCommand } from '../../gateway/kubeconfig.ts';
 import { listenLocally } from '../../gateway/listen.ts';
-import { openPageGateway, type PageGateway } from '../../gateway/page-gateway.ts';
+import { addressWithToken, openPageGateway, type PageGateway } from '../../gateway/page-gateway.ts';
 import { createPageServer, type PageExtras } from '../../gateway/page-server.ts';
 import { UsageError, type Syntax } from '../../lib/node-arguments.ts';
 import { parsePort } from '../command.ts';
@@ -27,20 +28,22 @@ export async function servePage(
   const server = createPageServer(site, () => extras);
   const port = await listen(server, flags.get('port') ?? process.env['PORT']);
   const page = `http://127.0.0.1:${port}/`;
+  const token = newSecret();
   const isShared = sharedRuns(join(dirname(defaultKubeconfig(port)), 'class-runs'), started !== undefined);
   try {
     gateway = await openPageGateway({
       page,
+      token,
       kubeconfig: resolve(flags.get('kubeconfig') ?? defaultKubeconfig(port)),
       isShared,
     });
     extras = started?.server.forTeacher(gateway) ?? gateway;
   } catch (error) {
-    // The page leads a class with the gateway's secret.
+    // The page leads a class with the gateway's token.
     if (started !== undefined) throw error;
     console.error(`could not start the kubectl gateway: ${error instanceof Error ? error.message : String(error)}`);
   }
-  console.log(`Kubarium: ${page}`);
+  console.log(`Kubarium: ${gateway === undefined ? page : addressWithToken(page, token)}`);
   if (gateway !== undefined) console.log(`kubectl, while the page is open: ${kubeconfigCommand(gateway.kubeconfig)}`);
   if (started !== undefined) console.log(started.text);
 }

@@ -4,7 +4,6 @@ import { WebSocketServer } from 'ws';
 import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import { ClassNames, MAX_STUDENT_BYTES, type Invitation, type Role } from '../protocol.ts';
 import { protocolsOf } from '../../gateway/client-credentials.ts';
-import { mayBePage } from '../../gateway/guard.ts';
 import { listenOn } from '../../gateway/listen.ts';
 import type { PageGateway } from '../../gateway/page-gateway.ts';
 import { createSiteHandler, type PageExtras } from '../../gateway/page-server.ts';
@@ -32,7 +31,7 @@ export interface ClassOptions {
   readonly name?: string | undefined;
 }
 
-/** The students' server. It serves the build and the class's socket, and knows neither the gateway nor the page's secret. */
+/** The students' server. It serves the build and the class's socket, and knows neither the gateway nor its token. */
 export interface ClassServer {
   readonly invitation: Invitation;
   readonly port: number;
@@ -44,7 +43,7 @@ export interface ClassServer {
 export async function openClass({ site, address, port: wanted, name = address }: ClassOptions): Promise<ClassServer> {
   const serveFile = createSiteHandler(site, {
     front: 'class.html',
-    html: (_, html) => withRole(html, 'student'),
+    html: (html) => withRole(html, 'student'),
     isRemote: true,
   });
   const server = createLimitedServer();
@@ -87,11 +86,12 @@ export async function openClass({ site, address, port: wanted, name = address }:
 
 function extrasForTeacher(gateway: PageGateway, teachers: WebSocketServer, relay: Relay): PageExtras {
   return {
-    html: (request, html) => gateway.html(request, mayBePage(request) ? withRole(html, 'teacher') : html),
+    html: (html) => gateway.html(withRole(html, 'teacher')),
     upgrade(request, socket, head) {
       if (request.url !== ClassNames.leadPath) return gateway.upgrade(request, socket, head);
       socket.on('error', () => socket.destroy());
-      if (!gateway.isPage(request)) forbid(socket, 'only a page from this server can lead the class');
+      if (!gateway.isPage(request))
+        forbid(socket, 'leading the class needs the token from the address that Kubarium printed');
       else
         teachers.handleUpgrade(request, socket, head, (client) => {
           teachers.emit('connection', client, request);

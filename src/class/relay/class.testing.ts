@@ -10,6 +10,8 @@ import { createPageServer } from '../../gateway/page-server.ts';
 import { openClass, type ClassServer } from './class-server.ts';
 import { sharedRuns } from './shared-runs.ts';
 
+export const GATEWAY_TOKEN = 'the-printed-token';
+
 /** A plain client that keeps all messages. */
 export class Peer<Message extends { readonly t: string }> {
   readonly socket: WebSocket;
@@ -69,7 +71,6 @@ export interface Classroom {
   readonly folder: string;
   /** The port of the teacher's own server. */
   readonly port: number;
-  readonly secret: string;
   /** A page of the teacher that leads. */
   teacher(): Promise<Peer<ToTeacher>>;
   /** An admitted student. */
@@ -87,18 +88,24 @@ export async function openClassroom(): Promise<Classroom> {
   writeFileSync(join(site, 'assets', 'a.js'), 'code');
   const server = await openClass({ site, address: '127.0.0.1', port: 0, name: 'teacher.test' });
   const isShared = sharedRuns(join(folder, 'class-runs'), true);
-  const gateway = await openPageGateway({ page: '', kubeconfig: join(folder, 'kubeconfig'), isShared });
+  const gateway = await openPageGateway({
+    page: '',
+    token: GATEWAY_TOKEN,
+    kubeconfig: join(folder, 'kubeconfig'),
+    isShared,
+  });
   const own = createPageServer(site, () => server.forTeacher(gateway));
   const port = await listenLocally(own, 0);
-  const secret = await secretAt(port);
   return {
     server,
     gateway,
     folder,
     port,
-    secret,
     async teacher() {
-      const peer = new Peer<ToTeacher>(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [GatewayNames.protocol, secret]);
+      const peer = new Peer<ToTeacher>(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [
+        GatewayNames.protocol,
+        GATEWAY_TOKEN,
+      ]);
       await peer.last('class');
       peer.send({ t: 'lead' });
       await peer.last('leading');
@@ -115,9 +122,4 @@ export async function openClassroom(): Promise<Classroom> {
       rmSync(folder, { recursive: true });
     },
   };
-}
-
-export async function secretAt(port: number): Promise<string> {
-  const html = await (await fetch(`http://127.0.0.1:${port}/`)).text();
-  return /content="([0-9a-f]{64})"/.exec(html)?.[1] ?? '';
 }

@@ -16,7 +16,7 @@ import { newSecret } from '../../gateway/guard.ts';
 import { HttpsClient } from '../../gateway/https-client.testing.ts';
 import { listenLocally } from '../../gateway/listen.ts';
 import { openPageGateway } from '../../gateway/page-gateway.ts';
-import { openClassroom, secretAt, type Peer } from './class.testing.ts';
+import { GATEWAY_TOKEN, openClassroom, type Peer } from './class.testing.ts';
 import { sharedRuns } from './shared-runs.ts';
 
 const WHO_AM_I = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
@@ -74,13 +74,9 @@ async function bootCluster() {
   await session.setSpeed(1);
   /** Puts the cluster behind the gateway of the server at this port, as a page does. */
   const connect = async (port: number): Promise<void> => {
-    const socket = new WebSocket(
-      `ws://127.0.0.1:${port}${GatewayNames.path}`,
-      [GatewayNames.protocol, await secretAt(port)],
-      {
-        origin: `http://127.0.0.1:${port}`,
-      },
-    );
+    const socket = new WebSocket(`ws://127.0.0.1:${port}${GatewayNames.path}`, [GatewayNames.protocol, GATEWAY_TOKEN], {
+      origin: `http://127.0.0.1:${port}`,
+    });
     await new Promise((resolve) => socket.once('open', resolve));
     page = socket;
     socket.on('message', (data) => {
@@ -109,7 +105,7 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
     JSON.stringify(student.heard) + (await (await fetch(`http://127.0.0.1:${room.server.port}/index.html`)).text());
   expect(received).toContain(WHO_AM_I);
   const [key, certificate] = [kubectl.options.key, kubectl.options.cert].map((pem) => String(pem).split('\n')[1] ?? '');
-  for (const secret of [room.secret, key, certificate, 'a-real-token']) expect(received).not.toContain(secret);
+  for (const secret of [GATEWAY_TOKEN, key, certificate, 'a-real-token']) expect(received).not.toContain(secret);
 
   const attempts = attemptsOf(student, token);
   const outcomes = (address: string) => Promise.all(attempts.map((attempt) => outcome(address, attempt)));
@@ -125,8 +121,13 @@ it("nothing that a student receives opens the teacher's gateway, during the clas
 
   const withoutClass = async (folder: string): Promise<string[]> => {
     const isShared = sharedRuns(join(room.folder, folder), false);
-    const gateway = await openPageGateway({ page: '', kubeconfig: join(room.folder, 'later'), isShared });
-    const server = createServer((request, response) => response.end(gateway.html(request, '<head>')));
+    const gateway = await openPageGateway({
+      page: '',
+      token: GATEWAY_TOKEN,
+      kubeconfig: join(room.folder, 'later'),
+      isShared,
+    });
+    const server = createServer();
     server.on('upgrade', (request, socket, head) => gateway.upgrade(request, socket, head));
     await connect(await listenLocally(server, 0));
     const found = await outcomes(gateway.address);

@@ -5,7 +5,7 @@ import { MAX_PART_LENGTH, MAX_PARTS, parseReport, type LabProgress, type LabRepo
 import { MAX_PREDICTIONS, parsePrediction } from '../predictions.ts';
 import { ClassNames, MAX_STUDENT_BYTES, type ToStudent, type ToTeacher } from '../protocol.ts';
 import { commonestError, ranked, reasonsOf, statusOf, stepCounts, STUCK_AFTER } from '../triage.ts';
-import { openClassroom, Peer, student, type Classroom } from './class.testing.ts';
+import { GATEWAY_TOKEN, openClassroom, Peer, student, type Classroom } from './class.testing.ts';
 import { MAX_BURST } from './connection.ts';
 import { HeldLab } from './held-lab.ts';
 
@@ -65,7 +65,7 @@ describe('a lab on loopback', () => {
     await rowsWith(1);
     const tab = new Peer<ToTeacher>(`ws://127.0.0.1:${room.port}${ClassNames.leadPath}`, [
       GatewayNames.protocol,
-      room.secret,
+      GATEWAY_TOKEN,
     ]);
     await tab.last('class');
     tab.send({ t: 'fetch-run', seat: 1 });

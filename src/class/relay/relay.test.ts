@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { GatewayNames } from '../../api/protocols/page-gateway.ts';
 import { ClassNames, MAX_STUDENT_BYTES, MAX_STUDENTS, type ClassQuestion, type ToStudent } from '../protocol.ts';
 import type { Input } from '../../sim/session.ts';
-import { openClassroom, Peer, student, type Classroom } from './class.testing.ts';
+import { GATEWAY_TOKEN, openClassroom, Peer, student, type Classroom } from './class.testing.ts';
 import { MAX_BURST } from './connection.ts';
 import { MAX_RUN_BYTES } from './held-run.ts';
 
@@ -59,23 +59,26 @@ describe("the students' server", () => {
       student(port, code, { origin: 'http://evil.example' }),
       student(port, code, { origin: 'null' }),
       student(port, code, { origin: `http://rebound.example:${port}`, headers: { host: `rebound.example:${port}` } }),
-      new Peer(`ws://127.0.0.1:${port}${GatewayNames.path}`, [GatewayNames.protocol, room.secret]),
-      new Peer(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [GatewayNames.protocol, room.secret]),
+      new Peer(`ws://127.0.0.1:${port}${GatewayNames.path}`, [GatewayNames.protocol, GATEWAY_TOKEN]),
+      new Peer(`ws://127.0.0.1:${port}${ClassNames.leadPath}`, [GatewayNames.protocol, GATEWAY_TOKEN]),
     ];
     expect(await Promise.all(refused.map(({ ended }) => ended))).toEqual(refused.map(() => 403));
   });
 
-  it("lets only a page with the secret lead, at the teacher's own server", async () => {
+  it("lets only a page with the token lead, at the teacher's own server", async () => {
     const url = `ws://127.0.0.1:${room.port}${ClassNames.leadPath}`;
+    const html = await (await fetch(`http://127.0.0.1:${room.port}/`)).text();
+    expect(html).not.toContain(GATEWAY_TOKEN);
     const refused = [
+      new Peer(url, [GatewayNames.protocol, /content="(\w{64})"/.exec(html)?.[1] ?? '']),
       new Peer(url, [GatewayNames.protocol, room.server.invitation.code]),
-      new Peer(url, [GatewayNames.protocol, room.secret], { origin: room.server.invitation.address }),
-      new Peer(url, [GatewayNames.protocol, room.secret], {
+      new Peer(url, [GatewayNames.protocol, GATEWAY_TOKEN], { origin: room.server.invitation.address }),
+      new Peer(url, [GatewayNames.protocol, GATEWAY_TOKEN], {
         origin: 'http://a.example',
         headers: { host: 'a.example' },
       }),
     ];
-    expect(await Promise.all(refused.map(({ ended }) => ended))).toEqual([403, 403, 403]);
+    expect(await Promise.all(refused.map(({ ended }) => ended))).toEqual([403, 403, 403, 403]);
   });
 
   it('locks typed codes after five wrong ones, but admits the QR code and returning students', async () => {

@@ -10,19 +10,22 @@ import { lead } from './lead.ts';
 import { restoreRun } from './restore-run.ts';
 import { StudentBar } from './student-bar.tsx';
 import { namesRun, StudentLink, useStudent } from './student-link.ts';
-import { TeacherBar } from './teacher-bar.tsx';
+import { LockedBar, TeacherBar } from './teacher-bar.tsx';
 import { TeacherLink } from './teacher-link.ts';
 
 /** `role`: the server's word for this page. `openAddress` opens the run that the page's address names. */
 export async function startClass(page: Page, role: string, openAddress: () => Promise<void>): Promise<void> {
   if (role === 'student') return startStudent(page, openAddress);
-  // An offline copy of the page has no secret.
-  if (page.offer === undefined) return openAddress();
+  const token = page.offer?.token;
+  if (token === undefined) {
+    showBar(<LockedBar />);
+    return openAddress();
+  }
   if (location.hash.startsWith(COPY_ADDRESS)) {
     showBar(<CopyBar />);
-    return openCopyAddress(page, page.offer.secret);
+    return openCopyAddress(page, token);
   }
-  const link = new TeacherLink(page.offer.secret);
+  const link = new TeacherLink(token);
   showBar(<TeacherBar link={link} />);
   const held = await link.greeted;
   if (held === undefined || (location.hash !== '' && isNewAddress())) void openAddress();

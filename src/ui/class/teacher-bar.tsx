@@ -20,10 +20,23 @@ const STANDING = {
   waiting: "Another page is leading the class. Students can't see this one.",
   lost: (
     <span>
-      The server isn't responding. Restart it with <span translate="no">--class</span>, then reload this page.
+      The server isn't responding. Restart it with <span translate="no">--class</span>, then open the new address that
+      it prints.
     </span>
   ),
 };
+
+/** For a page that was opened without the server's token. */
+export function LockedBar(): ReactNode {
+  return (
+    <section className={css.bar} aria-label="Class">
+      <p role="status" className={css.trouble}>
+        To lead the class, open the address that Kubarium printed in your terminal. It ends in{' '}
+        <span translate="no">?token=…</span>
+      </p>
+    </section>
+  );
+}
 
 export function TeacherBar({ link }: Props): ReactNode {
   const { link: standing, invitation, roster, poll, problem, sharesView } = useTeacher();

@@ -43,19 +43,19 @@ export function toggleNames(): void {
   useTeacher.setState({ hidesNames });
 }
 
-export const connectToRelay = (secret: string): WebSocket =>
-  new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [GatewayNames.protocol, secret]);
+export const connectToRelay = (token: string): WebSocket =>
+  new WebSocket(`ws://${location.host}${ClassNames.leadPath}`, [GatewayNames.protocol, token]);
 
 /** The connection of the teacher's page to the relay. The first page leads, and a later one waits until its user takes over. */
 export class TeacherLink {
   /** Resolves with the first outcome: the class's run if this page leads. */
   readonly greeted: Promise<HeldState | undefined>;
-  readonly #secret: string;
+  readonly #token: string;
   #greet: (held: HeldState | undefined) => void = () => undefined;
   #socket: WebSocket | undefined;
 
-  constructor(secret: string) {
-    this.#secret = secret;
+  constructor(token: string) {
+    this.#token = token;
     this.greeted = new Promise((resolve) => (this.#greet = resolve));
     this.#connect();
   }
@@ -65,7 +65,7 @@ export class TeacherLink {
   }
 
   #connect(): void {
-    const socket = connectToRelay(this.#secret);
+    const socket = connectToRelay(this.#token);
     this.#socket = socket;
     socket.onmessage = ({ data }) => this.#hear(JSON.parse(data));
     socket.onclose = () => {

@@ -34,6 +34,8 @@ function sentence(gateway: GatewayLinkState): string {
   switch (gateway.kind) {
     case 'none':
       return 'This is a static page, and kubectl needs a server to connect to. To use your own kubectl, helm or client libraries, or to lead a live class, serve the page with the kubarium command, or with npm start in a checkout.';
+    case 'locked':
+      return 'To connect kubectl, open the address that kubarium or npm start printed in your terminal. It ends in ?token=…, which keeps out other users of this computer and changes each time the server starts.';
     case 'without':
       return 'This run was started without kubectl access. Start a new run to connect.';
     case 'connecting':
@@ -43,7 +45,7 @@ function sentence(gateway: GatewayLinkState): string {
     case 'held':
       return "Another page is connected, so kubectl is using that page's cluster.";
     case 'lost':
-      return "The Kubarium server isn't responding. Restart it, then reload the page.";
+      return 'This page has lost its connection to the Kubarium server. If you restart the server, open the new address that it prints.';
   }
 }
 

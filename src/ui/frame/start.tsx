@@ -29,7 +29,7 @@ export function startPage(hub: Hub | undefined): Page {
   startTheme();
   stayAboveKeyboard();
   stayInVisibleFrame();
-  const page = createPage(hub, takeOffer(document));
+  const page = createPage(hub, takeOffer());
   const root = document.getElementById('root');
   if (root !== null)
     renderPage(

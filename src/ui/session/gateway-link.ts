@@ -1,7 +1,7 @@
 import { GatewayHost, parseGatewayInput } from '../../api/protocols/gateway.ts';
 import { GatewayNames, parseToPage, type GatewayPki, type FromPage } from '../../api/protocols/page-gateway.ts';
 import type { Input, Session } from '../../sim/session.ts';
-import type { GatewayOffer, GatewayLinkState } from './gateway.ts';
+import type { GatewayLinkState } from './gateway.ts';
 
 export interface GatewaySocket {
   send(text: string): void;
@@ -21,8 +21,8 @@ export interface GatewayLinkOptions {
 }
 
 /** Connects to the server that made the offer. */
-export function connectGateway({ url, secret }: GatewayOffer, handlers: GatewaySocketHandlers): GatewaySocket {
-  const socket = new WebSocket(url, [GatewayNames.protocol, secret]);
+export function connectGateway(url: string, token: string, handlers: GatewaySocketHandlers): GatewaySocket {
+  const socket = new WebSocket(url, [GatewayNames.protocol, token]);
   socket.onopen = () => handlers.open();
   socket.onmessage = ({ data }) => {
     if (typeof data === 'string') handlers.message(data);

@@ -1,15 +1,21 @@
-import { GatewayNames, type GatewayAddress, type Standing } from '../../api/protocols/page-gateway.ts';
+import { digestOfToken, GatewayNames, type GatewayAddress, type Standing } from '../../api/protocols/page-gateway.ts';
+import { recall, remember } from '../base/remembered.ts';
+
+const TOKEN_KEY = 'gateway-token';
 
 /** The server's offer to connect real clients. */
 export interface GatewayOffer {
   readonly url: string;
-  readonly secret: string;
+  /** Undefined if the user hasn't opened the address that the running server printed. */
+  readonly token: string | undefined;
 }
 
 /** State of the gateway for real clients. */
 export type GatewayLinkState =
   /** There is no offer: the page consists of static files. */
   | { readonly kind: 'none' }
+  /** The page lacks the server's token. */
+  | { readonly kind: 'locked' }
   /** This run started without a gateway. */
   | { readonly kind: 'without' }
   | { readonly kind: 'connecting' }
@@ -24,13 +30,19 @@ export interface OpenGateway extends GatewayAddress {
   readonly asked: number;
 }
 
-/** Reads the offer once and removes the secret from the page's markup. */
-export function takeOffer(page: Document): GatewayOffer | undefined {
-  const element = page.querySelector(`meta[name="${GatewayNames.meta}"]`);
-  const secret = element?.getAttribute('content') ?? '';
-  element?.remove();
-  if (secret === '') return undefined;
-  const url = new URL(GatewayNames.path, page.baseURI);
+/** Moves the token from the address to localStorage, where reloads and new tabs find it, and links made from the address don't. */
+export function takeOffer(): GatewayOffer | undefined {
+  const digest = document.querySelector(`meta[name="${GatewayNames.meta}"]`)?.getAttribute('content');
+  if (!digest) return undefined;
+  const address = new URL(location.href);
+  const given = address.searchParams.get(GatewayNames.token);
+  if (given !== null) {
+    address.searchParams.delete(GatewayNames.token);
+    history.replaceState(null, '', address);
+  }
+  const token = [given, recall(TOKEN_KEY)].find((candidate) => digestOfToken(candidate ?? '') === digest) ?? undefined;
+  if (token !== undefined) remember(TOKEN_KEY, token);
+  const url = new URL(GatewayNames.path, address);
   url.protocol = url.protocol.replace('http', 'ws');
-  return { url: url.href, secret };
+  return { url: url.href, token };
 }

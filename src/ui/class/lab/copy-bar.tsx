@@ -13,11 +13,11 @@ export const COPY_ADDRESS = '#lab-copy=';
 const useCopy = create<{ readonly isOpen: boolean; readonly problem?: string }>()(() => ({ isOpen: false }));
 
 /** Opens the run of the student whose seat is in the page's address. */
-export async function openCopyAddress(page: Page, secret: string): Promise<void> {
+export async function openCopyAddress(page: Page, token: string): Promise<void> {
   document.title = "A student's run · Kubarium";
   addEventListener('hashchange', () => location.reload());
   try {
-    const { lab, data } = await fetchRun(secret, Number(location.hash.slice(COPY_ADDRESS.length)));
+    const { lab, data } = await fetchRun(token, Number(location.hash.slice(COPY_ADDRESS.length)));
     await openRunCopy(page, lab, data);
     useCopy.setState({ isOpen: true });
   } catch (error) {
@@ -25,8 +25,8 @@ export async function openCopyAddress(page: Page, secret: string): Promise<void>
   }
 }
 
-function fetchRun(secret: string, seat: number): Promise<Extract<ToTeacher, { t: 'student-run' }>> {
-  const socket = connectToRelay(secret);
+function fetchRun(token: string, seat: number): Promise<Extract<ToTeacher, { t: 'student-run' }>> {
+  const socket = connectToRelay(token);
   return new Promise((resolve, reject) => {
     socket.onclose = () => reject(new Error("The server isn't responding."));
     socket.onmessage = ({ data }) => {
