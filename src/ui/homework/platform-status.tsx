@@ -13,9 +13,10 @@ import css from './homework.module.css';
  * - outdated: they have earned more since they handed in.
  * - unsent: they have handed in, but sending it failed.
  * - sent: the platform's API accepted the hand-in, which doesn't prove that its server did.
+ * - stale: the student was away, so this page sends nothing more.
  * - ended: the session is over, so nothing more can be sent.
  */
-export type Stage = 'empty' | 'due' | 'outdated' | 'unsent' | 'sent' | 'ended';
+export type Stage = 'empty' | 'due' | 'outdated' | 'unsent' | 'sent' | 'stale' | 'ended';
 
 interface PlatformState {
   readonly assignmentId?: string;
@@ -75,6 +76,8 @@ function textsOf({ stage = 'empty', score, handedIn }: PlatformState): { headlin
         advice:
           "Choose End session before you leave, because some courses only record the grade then. Kubarium can't see your grade, so check it in the course.",
       };
+    case 'stale':
+      return { headline: `You have ${score}% in this browser.`, advice: '' };
     case 'ended':
       return {
         headline: 'This session has ended.',

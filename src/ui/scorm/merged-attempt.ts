@@ -14,7 +14,8 @@ const lengthOf = ({ saved }: Answer): number => saved?.work.recording.until ?? 0
 /** Combines two copies of a student's exam. The later attempt wins, and within one attempt, each task's latest work. */
 export function mergedAttempt(local: Attempt, remote: Attempt): Attempt {
   if (local.deadline !== remote.deadline) return local.deadline > remote.deadline ? local : remote;
-  if (local.endedAt !== undefined) return local;
+  // A tab that was left open ends the exam when time is up, although the student may have continued elsewhere.
+  if (local.endedAt !== undefined && local.endedAt < local.deadline) return local;
   const answers = local.answers.map((own, i) => {
     const other = remote.answers[i] ?? {};
     const lead = lastActionOf(other) - lastActionOf(own) || lengthOf(other) - lengthOf(own);

@@ -4,7 +4,7 @@ import { openAssignment } from '../homework/open-assignment.ts';
 import { usePlatform } from '../homework/platform-status.tsx';
 import { usePlayer } from '../lessons/player.ts';
 import type { Page } from '../session/page.ts';
-import { connectPlatform, type Platform } from './platform.ts';
+import { connectPlatform } from './platform.ts';
 import { Reporter } from './reporter.ts';
 
 const SEND_INTERVAL_MS = 30_000;
@@ -22,7 +22,7 @@ export async function openPackage(page: Page, text: string): Promise<void> {
     const created = new Reporter(platform, assignment);
     await follow(assignment, created);
     reporter = created;
-    keepSending(platform, reporter);
+    keepSending(reporter);
   }
   const { student } = reporter;
   usePlatform.setState({
@@ -35,7 +35,7 @@ export async function openPackage(page: Page, text: string): Promise<void> {
   else await resume(page, { assignment, ...student });
 }
 
-function keepSending(platform: Platform, started: Reporter): void {
+function keepSending(started: Reporter): void {
   const withLatestWork = (send: () => void) => (): void => {
     usePlayer.getState().player?.keepPlace();
     send();
@@ -43,7 +43,10 @@ function keepSending(platform: Platform, started: Reporter): void {
   const flush = withLatestWork(() => started.flush());
   const saveWork = withLatestWork(() => started.saveWork());
   setInterval(flush, SEND_INTERVAL_MS);
-  for (const type of ['keydown', 'pointerdown']) addEventListener(type, () => started.noteActivity(), true);
+  for (const type of ['keydown', 'pointerdown', 'wheel'])
+    addEventListener(type, () => started.noteActivity(), { capture: true, passive: true });
+  // Some browsers also report a move when the page changes under a resting pointer.
+  addEventListener('pointermove', ({ movementX, movementY }) => (movementX || movementY) && started.noteActivity());
   addEventListener('online', flush);
   // Chrome blocks ILIAS's requests once the page is closing, so the work is saved at the first sign of leaving.
   addEventListener('blur', saveWork);
@@ -51,11 +54,11 @@ function keepSending(platform: Platform, started: Reporter): void {
   document.addEventListener('visibilitychange', saveWork);
   addEventListener('pagehide', ({ persisted }) => {
     saveWork();
-    if (!persisted) platform.finish();
+    if (!persisted) started.close();
   });
   usePlatform.setState({
     handIn: withLatestWork(() => started.handIn()),
-    sendAgain: () => started.sendAgain(),
+    sendAgain: () => started.sendResult(),
     endSession: withLatestWork(() => started.endSession()),
   });
 }

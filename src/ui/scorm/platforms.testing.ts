@@ -75,6 +75,28 @@ export class OpenEdx extends Course {
   }
 }
 
+/** Models scorm-again's default: each commit, and finishing, stores every value. */
+export class WholeModel extends Course {
+  launch(): ScormApi {
+    const values: Record<string, string> = { [STATUS]: 'not attempted', ...this.stored };
+    const commit = (): string => {
+      Object.assign(this.stored, values);
+      if (SCORE in values) this.grades.push(Number(Number(values[SCORE]).toFixed(2)));
+      return 'true';
+    };
+    return {
+      ...ACCEPTING,
+      LMSGetValue: (name) => values[name],
+      LMSSetValue(name, value) {
+        values[name] = value;
+        return 'true';
+      },
+      LMSCommit: commit,
+      LMSFinish: commit,
+    };
+  }
+}
+
 /** Models lp_ajax_save_item.php with "force commit": a visit that sets no status completes the activity, which then ignores writes. */
 export class Chamilo extends Course {
   launch(): ScormApi {

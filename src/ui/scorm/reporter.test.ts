@@ -6,7 +6,7 @@ import { usePlatform } from '../homework/platform-status.tsx';
 import { inputs } from '../session/inputs.ts';
 import { mergedAttempt } from './merged-attempt.ts';
 import { Platform } from './platform.ts';
-import { Chamilo, Moodle, OpenEdx, SCORE, STATUS, type Course } from './platforms.testing.ts';
+import { Chamilo, Moodle, OpenEdx, SCORE, STATUS, WholeModel, type Course } from './platforms.testing.ts';
 import { Reporter } from './reporter.ts';
 
 const ASSIGNMENT = { title: 'Week 1', items: [{ name: 'first-pod' }, { name: 'jobs' }] };
@@ -38,8 +38,7 @@ const shown = () => usePlatform.getState();
 const result = ({ stored }: Course = moodle) => [Number(stored[SCORE]), stored[STATUS]];
 
 function launch(course: Course = moodle, api = course.launch()) {
-  const platform = new Platform(api);
-  const reporter = new Reporter(platform, ASSIGNMENT);
+  const reporter = new Reporter(new Platform(api), ASSIGNMENT);
   const earn = (earned: number[], work = 'work', isComplete = false) =>
     reporter.update({ ...reporter.student, earned, isComplete, texts: () => [work] });
   /** Runs the page's timer. */
@@ -52,7 +51,7 @@ function launch(course: Course = moodle, api = course.launch()) {
   };
   const leave = () => {
     reporter.saveWork();
-    platform.finish();
+    reporter.close();
   };
   return { reporter, earn, wait, leave };
 }
@@ -66,7 +65,7 @@ it('gives no grade for opening the activity, and never lowers one', () => {
   reporter.handIn();
   expect(result()).toEqual([80, 'completed']);
   server[SCORE] = '90';
-  reporter.sendAgain();
+  reporter.sendResult();
   vi.runAllTimers();
   expect(result()).toEqual([90, 'completed']);
 });
@@ -108,7 +107,7 @@ it.each([
   vi.stubGlobal('navigator', { onLine: false });
   earn(earned, 'work', isComplete);
   if (!isComplete) reporter.handIn();
-  wait(10);
+  wait(10, true);
   reporter.endSession();
   expect([shown().stage, shown().warning]).toEqual(['unsent', expect.stringContaining('offline')]);
   moodle.connection = 'up';
@@ -124,7 +123,7 @@ it('completes the activity with Send again, even if the student leaves at once',
   earn([10, 10]);
   wait(10);
   moodle.connection = 'up';
-  reporter.sendAgain();
+  reporter.sendResult();
   leave();
   expect(result()).toEqual([100, 'completed']);
 });
@@ -201,41 +200,57 @@ describe.each([
     expect(course.grades.at(-1)).toBe(75);
     neverFell(course);
   });
+});
 
-  it.each([0, 2])('keeps its grade when it is handed in from a tab that was left after %i minutes', (minutes) => {
+describe.each([
+  ['Moodle', Moodle],
+  ['Open edX', OpenEdx],
+  ['a platform that stores every value', WholeModel],
+])('a tab that was left open in %s', (_, Kind) => {
+  it.each(['running', 'asleep', 'offline'])('writes nothing after it was %s, and merges when reopened', (state) => {
     const course = new Kind();
     const goBack = newComputer();
     const left = launch(course);
-    left.earn([5, 0]);
-    left.wait(minutes);
-    vi.advanceTimersByTime(20 * MINUTE);
+    if (state === 'offline') vi.stubGlobal('navigator', { onLine: false });
+    left.earn([5, 0], 'old work');
+    if (state === 'asleep') vi.advanceTimersByTime(6 * MINUTE);
+    else left.wait(6);
     newComputer();
     const other = launch(course);
-    other.earn([10, 5]);
+    other.earn([5, 10], 'new work');
     other.reporter.handIn();
+    other.wait(2);
+    other.leave();
+    const stored = { ...course.stored };
+
     goBack();
     left.reporter.noteActivity();
+    expect(shown()).toMatchObject({ stage: 'stale', warning: expect.stringContaining('Reopen the activity') });
+    left.earn([8, 0], 'more work');
     left.reporter.handIn();
-    left.reporter.sendAgain();
+    left.reporter.sendResult();
     left.wait(2, true);
-    expect(shown().warning).toContain('Reopen the activity');
-    launch(course).earn([5, 0]);
-    expect(course.grades.at(-1)).toBe(75);
-    neverFell(course);
-  });
-});
+    left.reporter.endSession();
+    left.leave();
+    expect(course.stored).toEqual(stored);
 
-it("doesn't repeat an old score just because its hand-in failed", () => {
-  const { earn, reporter, wait } = launch();
-  earn([5, 0]);
-  wait(20);
-  server[SCORE] = '75';
-  moodle.connection = 'logged out';
-  reporter.handIn();
-  moodle.connection = 'up';
-  reporter.sendAgain();
-  wait(2);
-  expect(result()).toEqual([75, 'completed']);
+    const reopened = launch(course);
+    reopened.earn([0, 0]);
+    expect([reopened.reporter.storedWork, course.grades.at(-1), shown().warning]).toEqual(['new work', 90, '']);
+    expect(course.grades).toEqual(course.grades.toSorted((a, b) => a - b));
+  });
+
+  it("doesn't keep saving its running cluster over the work from another computer", () => {
+    const course = new Kind();
+    const left = launch(course);
+    left.earn([0, 0], 'old work');
+    left.wait(2);
+    newComputer();
+    launch(course).earn([0, 0], 'new work');
+    left.earn([0, 0], 'old work, a minute later');
+    left.wait(1);
+    expect(launch(course).reporter.storedWork).toBe('new work');
+  });
 });
 
 it("keeps a new attempt's points, but leaves handing it in to the student", () => {
@@ -273,7 +288,7 @@ it('ends the session once, with its duration, and sends later points at the next
   const { earn, reporter, wait, leave } = launch(moodle, api);
   earn([5, 0]);
   reporter.handIn();
-  vi.advanceTimersByTime(61.5 * MINUTE);
+  wait(61.5, true);
   reporter.endSession();
   expect([server['cmi.core.session_time'], shown().stage]).toEqual(['01:01:30', 'ended']);
   earn([10, 0]);
@@ -323,4 +338,7 @@ it("keeps each exam task's latest work, even if another computer ran the task fo
   expect(mergedAttempt(attempt([first, first, first, {}]), attempt([{}, idle, retry, retry], { endedAt: 8 }))).toEqual(
     attempt([first, first, retry, retry], { endedAt: 8 }),
   );
+  // Time ran out in a forgotten tab, or the student ended the exam there.
+  expect(mergedAttempt(attempt([first], { endedAt: 9 }), attempt([retry])).answers).toEqual([retry]);
+  expect(mergedAttempt(attempt([first], { endedAt: 8 }), attempt([retry])).answers).toEqual([first]);
 });

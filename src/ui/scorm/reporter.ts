@@ -17,6 +17,10 @@ const MAX_SUSPEND_DATA = 64_000;
 const MAX_WORK_LENGTH = 2_000_000;
 /** Moodle's commits become beacons once its tab has been hidden, and two that are sent together can arrive in either order. */
 const RESET_DELAY_MS = 2_000;
+/** After this long without input, the student may have continued on another computer. SCORM 1.2 can't tell, and the last write wins. */
+const AWAY_MS = 5 * 60_000;
+/** Later changes come from the running cluster alone, so they aren't worth overwriting the platform's copy of the work. */
+const IDLE_MS = 60_000;
 
 const WARNINGS = {
   unsent:
@@ -26,7 +30,7 @@ const WARNINGS = {
   unended:
     "The course didn't confirm the end of the session. If it shows no grade, reopen the activity in this browser.",
   stale:
-    "Your score wasn't sent again, because this page has been open for a while and could replace a better score from another computer. Reopen the activity to send it.",
+    'This page has stopped sending to the course, because you were away and it could overwrite newer work from another computer. Reopen the activity in this browser to continue. It then combines and sends your work.',
   tooLarge: 'Your work is too large for the course to store, so continue in this browser.',
   elsewhere:
     'Some of your work was too large for the course to store, so it is only on the computer where you did it. Your score here includes its points, but unfinished work must be completed there.',
@@ -72,6 +76,7 @@ export class Reporter {
   /** Runs between resetting the status and sending it again. */
   #resetTimer: ReturnType<typeof setTimeout> | undefined;
   #sends = 0;
+  #activeAt = Date.now();
 
   constructor(platform: Platform, assignment: Assignment) {
     this.#platform = platform;
@@ -110,9 +115,15 @@ export class Reporter {
     return Math.max(this.#floor, roundPoints((100 * sum(this.#summary?.earned ?? [])) / sum(this.scoring.points)));
   }
 
+  /** A stale page writes nothing more, until the next launch merges its work. A full score is exempt, since nothing can be better. */
+  get #isStale(): boolean {
+    return Date.now() - this.#activeAt > AWAY_MS && this.#score < 100;
+  }
+
   get #stage(): Stage {
     const handedIn = this.#summary?.handedIn;
     if (!this.#platform.isOpen) return 'ended';
+    if (this.#isStale) return 'stale';
     if (handedIn === undefined) return this.#score === 0 ? 'empty' : 'due';
     if (handedIn < this.#score) return 'outdated';
     return this.#isResultUnsent ? 'unsent' : 'sent';
@@ -122,17 +133,14 @@ export class Reporter {
   update(progress: Progress): void {
     const [score, handedIn, before] = [this.#score, this.#summary?.handedIn, this.#progress];
     this.#progress = progress;
-    this.#isDirty = true;
+    this.#isDirty ||= before === undefined || Date.now() - this.#activeAt <= IDLE_MS;
     this.#merge(progress);
     if (progress.isComplete || this.#score === 100) this.#setHandedIn(this.#score);
-    if (this.#score > score || this.#summary?.handedIn !== handedIn) this.#sendResult(true);
+    if (this.#score > score || this.#summary?.handedIn !== handedIn) this.sendResult();
     else if (before === undefined) this.flush();
   }
 
-  /**
-   * Marks the activity completed, since some platforms give no grade before that. The score has already been sent, and repeating it
-   * from a tab that was left open could replace a better one from another computer.
-   */
+  /** Marks the activity completed, since some platforms give no grade before that. The score has already been sent. */
   handIn(): void {
     this.#merge(this.#progress);
     this.#setHandedIn(this.#score);
@@ -141,21 +149,21 @@ export class Reporter {
   }
 
   noteActivity(): void {
+    if (this.#isStale) return this.#show();
+    this.#activeAt = Date.now();
     this.#scoreRepeats.noteActivity();
     this.#statusRepeats.noteActivity();
   }
 
-  /** An old, unfinished score is left out, for the same reason as in `handIn`. */
-  sendAgain(): void {
-    const isFinal = this.#progress?.isComplete === true || this.#score === 100;
-    const isScoreUnsent = this.#isResultUnsent && this.#scoreRepeats.isDue;
-    const isSafe = isFinal || this.#score === this.#floor || isScoreUnsent || !this.#scoreRepeats.isStale;
-    this.#sendResult(isSafe);
+  sendResult(): void {
+    this.#scoreRepeats.start();
+    if (this.#summary?.handedIn !== undefined) this.#statusRepeats.start();
+    this.flush();
   }
 
   /** Sends whatever is pending. */
   flush(): void {
-    if (this.#sends > 0 && !this.#isResultUnsent) this.#scoreRepeats.expire();
+    if (this.#isStale) return this.#show();
     if (this.#platform.isOpen && this.#statusRepeats.isDue && this.#platform.resetStatus())
       this.#resetTimer = setTimeout(() => this.#send(true), RESET_DELAY_MS);
     if (this.#resetTimer === undefined) this.#send(this.#scoreRepeats.isDue || this.#statusRepeats.isDue);
@@ -171,23 +179,22 @@ export class Reporter {
   endSession(): void {
     this.#isDirty = true;
     this.saveWork();
-    if (this.#isResultUnsent || this.#warnings.has('unsent')) return;
+    if (this.#isStale || this.#isResultUnsent || this.#warnings.has('unsent')) return;
     if (!this.#platform.finish()) this.#warnings.add('unended');
     this.#show();
   }
 
-  #sendResult(hasScore: boolean): void {
-    this.#warn('stale', !hasScore);
-    if (hasScore) this.#scoreRepeats.start();
-    if (this.#summary?.handedIn !== undefined) this.#statusRepeats.start();
-    this.flush();
+  /** Finishing commits too, and some platforms then store every value that the page has, not only the changed ones. */
+  close(): void {
+    if (!this.#isStale) this.#platform.finish();
   }
 
   #send(hasResult: boolean): void {
     const [platform, progress] = [this.#platform, this.#progress];
     clearTimeout(this.#resetTimer);
     this.#resetTimer = undefined;
-    if (progress === undefined || !platform.isOpen || (!this.#isDirty && !hasResult)) return this.#show();
+    const maySend = platform.isOpen && !this.#isStale;
+    if (progress === undefined || !maySend || (!this.#isDirty && !hasResult)) return this.#show();
     this.#merge(progress);
     const isWorkAccepted = this.#setWork(progress);
     const isResultAccepted = !hasResult || this.#setResult();
@@ -270,7 +277,8 @@ export class Reporter {
   }
 
   #show(): void {
-    const warning = [...this.#warnings].map((name) => WARNINGS[name]).join(' ');
-    usePlatform.setState({ score: this.#score, handedIn: this.#summary?.handedIn, stage: this.#stage, warning });
+    const stage = this.#stage;
+    const warning = stage === 'stale' ? WARNINGS.stale : [...this.#warnings].map((name) => WARNINGS[name]).join(' ');
+    usePlatform.setState({ score: this.#score, handedIn: this.#summary?.handedIn, stage, warning });
   }
 }
