@@ -29,3 +29,12 @@ it('keeps the limit after an ordinary reload, or a crash with a small run', asyn
   (await loadPage()).noteUsage(1e8);
   expect((await loadPage()).tabLimit()).toEqual({ bytes: 4e9, source: 'assumed' });
 });
+
+it('keeps the limit after the browser has discarded the tab, and after the next reload', async () => {
+  (await loadPage()).noteUsage(9e8);
+  vi.stubGlobal('document', { wasDiscarded: true });
+  expect((await loadPage()).tabLimit().source).toBe('assumed');
+  closePage();
+  vi.stubGlobal('document', { wasDiscarded: false });
+  expect((await loadPage()).tabLimit().source).toBe('assumed');
+});

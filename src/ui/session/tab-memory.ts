@@ -28,7 +28,9 @@ export function tabLimit(): TabLimit {
   limit = Number.isFinite(reported)
     ? { bytes: Math.min(reported, MAX_BYTES), source: 'browser' }
     : { bytes: isSmallDevice() ? SMALL_DEVICE_BYTES : MAX_BYTES, source: 'assumed' };
-  const lastUsage = Number(withStorage((storage) => storage.getItem(USAGE_KEY)));
+  // Chrome sends no pagehide when it discards a background tab to save memory.
+  const { wasDiscarded = false } = (globalThis.document ?? {}) as { wasDiscarded?: boolean };
+  const lastUsage = wasDiscarded ? 0 : Number(withStorage((storage) => storage.getItem(USAGE_KEY)));
   if (lastUsage >= MIN_CRASH_BYTES && lastUsage < limit.bytes) limit = { bytes: lastUsage, source: 'crash' };
   globalThis.addEventListener?.('pagehide', () => noteUsage(0));
   return limit;
