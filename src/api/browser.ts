@@ -1,6 +1,9 @@
 // The laptop's browser: what a user can do with it. `sim/browser-notes.ts` has what it reports.
 import { isObject } from '../lib/json.ts';
 
+const ENCTYPES = ['multipart/form-data', 'text/plain'] as const;
+export type Enctype = (typeof ENCTYPES)[number];
+
 /** Each of these is one input of the run. Recordings store them, so their fields can't change. */
 export type BrowserInput =
   /** An address as typed. Without a scheme, it means http. */
@@ -13,6 +16,8 @@ export type BrowserInput =
       readonly action: string;
       readonly method: 'GET' | 'POST';
       readonly fields: readonly (readonly [name: string, value: string])[];
+      /** Without it, the fields are URL-encoded. */
+      readonly enctype?: Enctype;
     }
   | { readonly do: 'back' | 'reload' }
   /** Every second. */
@@ -45,9 +50,14 @@ export function parseBrowserInput(value: unknown): BrowserInput | undefined {
   }
 }
 
-function parseSubmission({ action, method, fields }: Readonly<Record<string, unknown>>): BrowserInput | undefined {
+export function parseSubmission(
+  value: Readonly<Record<string, unknown>>,
+): Extract<BrowserInput, { do: 'submit' }> | undefined {
+  const { action, method, fields } = value;
   if (typeof action !== 'string' || (method !== 'GET' && method !== 'POST')) return undefined;
-  return Array.isArray(fields) && fields.every(isField) ? { do: 'submit', action, method, fields } : undefined;
+  if (!Array.isArray(fields) || !fields.every(isField)) return undefined;
+  const enctype = ENCTYPES.find((known) => known === value['enctype']);
+  return { do: 'submit', action, method, fields, ...(enctype && { enctype }) };
 }
 
 const isField = (field: unknown): field is [string, string] =>

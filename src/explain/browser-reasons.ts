@@ -14,6 +14,7 @@ const FAKE_CERTIFICATE = 'Kubernetes Ingress Controller Fake Certificate';
 
 const REJECTIONS: Readonly<Partial<Record<LoadFailure, string>>> = {
   'invalid-url': "Your browser can't open this address.",
+  'unsafe-port': 'Your browser sent no request, because this port is reserved for another protocol.',
   'dns-timeout': "The laptop's name server didn't respond.",
   tls: 'The TLS handshake failed. Check that this port serves HTTPS.',
   'too-many-redirects': 'The server kept redirecting, so your browser gave up.',

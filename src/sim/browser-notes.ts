@@ -45,6 +45,8 @@ export interface PageResult {
   /** What a reader sees, as plain text. */
   readonly text: string;
   readonly hasScripts: boolean;
+  /** It has characters outside ASCII but declares no encoding, so real browsers may garble them. */
+  readonly lacksCharset?: true;
   /** Style sheets and images that didn't load. */
   readonly missing: readonly { readonly url: string; readonly reason: string }[];
 }
@@ -54,6 +56,7 @@ export interface TextResult {
   readonly kind: 'text';
   readonly status: number;
   readonly text: string;
+  readonly lacksCharset?: true;
 }
 
 /** The server asks for basic authentication. */
@@ -66,7 +69,7 @@ export interface LoginResult {
 export interface FailureResult {
   readonly kind: 'failure';
   readonly reason: LoadFailure;
-  /** A sentence that names the exceeded limit or the unsupported content type. */
+  /** A sentence that names the exceeded limit, the blocked port or the unsupported content type. */
   readonly detail?: string;
   /** The server's certificate, if the browser doesn't trust it. */
   readonly certificate?: UntrustedCertificate;
@@ -74,6 +77,7 @@ export interface FailureResult {
 
 export type LoadFailure =
   | 'invalid-url'
+  | 'unsafe-port'
   | 'unknown-name'
   | 'dns-timeout'
   | 'refused'
@@ -90,6 +94,7 @@ export type LoadFailure =
 /** The codes are Chromium's, so students can search for them. Kubarium's own limits have none. */
 export const FAILURE_CODES: Readonly<Partial<Record<LoadFailure, string>>> = {
   'invalid-url': 'ERR_INVALID_URL',
+  'unsafe-port': 'ERR_UNSAFE_PORT',
   'unknown-name': 'ERR_NAME_NOT_RESOLVED',
   'dns-timeout': 'DNS_PROBE_FINISHED_NO_INTERNET',
   refused: 'ERR_CONNECTION_REFUSED',

@@ -22,11 +22,13 @@ interface Props {
 
 export function Results({ browser: { last, result, recent }, canExplain }: Props): ReactNode {
   const page = typeof result === 'object' && result.kind === 'page' ? result : undefined;
+  const lacksCharset = typeof result === 'object' && 'lacksCharset' in result;
   return (
     <div className={css.results}>
       <div className={css.notes}>
         <b>Simulated page</b>
         {page?.hasScripts && <span>Its scripts didn't run.</span>}
+        {lacksCharset && <span>It declares no charset, so real browsers may garble it.</span>}
         {page && <Missing missing={page.missing} />}
       </div>
       {last && <ResultLine load={last} canExplain={canExplain} />}

@@ -23,6 +23,12 @@ const failure = (icon: IconName, short: string, title: string, text: FailureWord
 /** Like a real browser, these describe only the symptom. Why? finds the cause. */
 export const FAILURES: Readonly<Record<LoadFailure, FailureWords>> = {
   'invalid-url': failure('help', 'Invalid address', "This address isn't valid", () => 'Use an http or https URL.'),
+  'unsafe-port': failure(
+    'lock',
+    'Blocked port',
+    "This site can't be reached",
+    () => 'Its port is reserved for another protocol.',
+  ),
   'unknown-name': failure(
     'signpost',
     'Unknown name',

@@ -17,6 +17,10 @@ export const formatAddress = (address: Address): string => formatUrl(address) + 
 
 export const originOf = (url: Url): string => formatUrl({ ...url, path: '' });
 
+/** Browsers treat plain HTTP to their own computer like HTTPS. */
+export const isTrustworthy = ({ secure, host }: Url): boolean =>
+  secure || /(?:^|\.)localhost\.?$|^127(?:\.\d+){3}$|^\[::1\]$/.test(host);
+
 export const withoutQuery = (path: string): string => path.split('?', 1)[0] ?? '';
 
 /** Browsers ignore line breaks and tabs anywhere in an address. */
@@ -70,17 +74,7 @@ function normalize(path: string, query: string): string {
   return escapeUnsafe(`/${kept.join('/')}${query}`);
 }
 
-const percentEncode = (text: string): string =>
+export const percentEncode = (text: string): string =>
   Array.from(textToBytes(text), (byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
 
 const escapeUnsafe = (text: string): string => text.replace(/[^!-~]+|["<>]/g, percentEncode);
-
-/** application/x-www-form-urlencoded */
-export function encodeForm(fields: readonly (readonly [string, string])[]): string {
-  const encode = (text: string): string =>
-    text
-      .replace(/\r\n?|\n/g, '\r\n')
-      .replace(/[^\w*. -]+/g, percentEncode)
-      .replaceAll(' ', '+');
-  return fields.map(([name, value]) => `${encode(name)}=${encode(value)}`).join('&');
-}

@@ -1,13 +1,15 @@
 import { describe, expect, it, vi } from 'vitest';
-import { parseBrowserInput } from '../../../api/browser.ts';
+import { parseBrowserInput, type BrowserInput } from '../../../api/browser.ts';
 import { tls } from '../../../cluster/tls.ts';
+import { must } from '../../../lib/assert.ts';
 import { textToBase64 } from '../../../lib/base64.ts';
 import { DAY } from '../../../lib/time.ts';
 import { testAuthority } from '../../../lib/x509/authority.testing.ts';
 import { publicCertificate } from '../../../lib/x509/public-authority.ts';
 import { MILLISECOND, SECOND } from '../../../sim/env.ts';
 import { formatAddress, parseTyped, resolve } from './address.ts';
-import { html, Laptop, redirect, type Reply } from './browser.testing.ts';
+import { html, Laptop, redirect, typed, type Reply } from './browser.testing.ts';
+import { CookieJar } from './cookies.ts';
 import { MAX_COOKIES, MAX_HISTORY, MAX_REDIRECTS } from './limits.ts';
 
 const OK: Reply = { body: 'ok' };
@@ -96,6 +98,91 @@ describe('the browser', () => {
     expect(laptop.log.slice(-3)).toEqual(['POST / n=1', 'GET /', 'GET /']);
   });
 
+  it("encodes a form as its enctype says, and counts the body's bytes", async () => {
+    const laptop = new Laptop({ '/': OK });
+    await laptop.open('shop.test');
+    const submit = { do: 'submit', action: '', method: 'POST', fields: [['a"', 'ü\n']] } as const;
+    await laptop.load({ ...submit, enctype: 'text/plain' });
+    expect(laptop.requests.at(-1)).toMatchObject({ body: 'a"=ü\r\n\r\n', headers: { 'content-length': '9' } });
+    await laptop.load({ ...submit, enctype: 'multipart/form-data' });
+    const parsed = await new Response(laptop.requests.at(-1)?.body, { headers: laptop.lastHeaders }).formData();
+    expect([...parsed]).toEqual([['a"', 'ü\r\n']]);
+    await laptop.load({ ...submit, method: 'GET', enctype: 'text/plain' });
+    expect(laptop.log.at(-1)).toBe('GET /?a%22=%C3%BC%0D%0A');
+  });
+
+  it('keeps a fragment across a redirect that has none, and in a form', async () => {
+    const laptop = new Laptop({ '/a': redirect(302, '/'), '/b': redirect(302, '/#own'), '/': OK });
+    expect((await laptop.load({ do: 'open', url: 'shop.test/a#top' })).url).toBe('http://shop.test/#top');
+    expect((await laptop.load({ do: 'open', url: 'shop.test/b#top' })).url).toBe('http://shop.test/#own');
+    const { url } = await laptop.load({ do: 'submit', action: '/#found', method: 'GET', fields: [['q', '1']] });
+    expect(url).toBe('http://shop.test/?q=1#found');
+  });
+
+  it('sends Referer and Origin as the referrer policy allows', async () => {
+    const laptop = new Laptop({
+      '/page': html('<link rel=stylesheet href=a.css>'),
+      '/a.css': typed('text/css', 'p { background: url(b.png) }'),
+      '/header': { body: '<p>', headers: { 'referrer-policy': 'no-referrer, unknown' } },
+      '/meta': html('<meta name=referrer content=origin>'),
+      '/back': redirect(307, '//shop.test/'),
+    });
+    const sentBy = async (page: string, input: BrowserInput) => {
+      await laptop.open(`me:secret@shop.test/${page}#top`);
+      await laptop.load(input);
+      return [laptop.lastHeaders['referer'], laptop.lastHeaders['origin']];
+    };
+    const post = (action: string) => ({ do: 'submit', action, method: 'POST', fields: [] }) as const;
+    const [origin, page] = ['http://shop.test', 'http://shop.test/page?q'];
+    expect(await sentBy('page?q', { do: 'follow', href: '/' })).toEqual([page, undefined]);
+    expect(laptop.requests.map(({ headers }) => headers['referer'])).toEqual([
+      undefined,
+      page,
+      `${origin}/a.css`,
+      page,
+    ]);
+    expect(await sentBy('page?q', { do: 'open', url: 'shop.test' })).toEqual([undefined, undefined]);
+    expect(await sentBy('page?q', post('/'))).toEqual([page, origin]);
+    expect(await sentBy('page?q', post('//other.test'))).toEqual([`${origin}/`, origin]);
+    expect((await sentBy('page?q', post('//other.test/back')))[1]).toBe('null');
+    expect(await sentBy('header', post('/'))).toEqual([undefined, 'null']);
+    expect(await sentBy('meta', post('/'))).toEqual([`${origin}/`, origin]);
+  });
+
+  it.each([
+    ['http://localhost:8080', 'id=1'],
+    ['http://shop.localhost', 'id=1'],
+    ['http://127.0.0.1', 'id=1'],
+    ['http://shop.test', ''],
+    ['http://localhost.test', ''],
+  ])('takes and returns a Secure cookie at %s: %j', (text, header) => {
+    const [jar, address] = [new CookieJar(), must(parseTyped(text))];
+    jar.store('id=1; Secure', address, 0);
+    expect([jar.headerFor(address, 0), jar.headerFor({ ...address, secure: true }, 0)]).toEqual([header, header]);
+  });
+
+  it('follows a declared charset, and says when non-ASCII text has none', async () => {
+    const cases: readonly (readonly [Reply, text: string, lacksCharset?: true])[] = [
+      [typed('text/html; charset="ISO-8859-1"', '<meta charset=utf-8>\udce4\udc80'), 'ä€'],
+      [html('<meta charset=latin1>ä'), 'Ã¤'],
+      [html('<meta http-equiv=Content-Type content="text/html; charset=Shift_JIS">\udc82\udca0'), 'あ'],
+      [typed('text/plain; charset=koi8-r', '\udcc4\udcc1'), 'да'],
+      [typed('text/html; charset=latin1', '\ufeffä'), 'ä'],
+      [html('\udcff\udcfea\0'), 'a'],
+      [html('<meta charset=utf-16>ä'), 'ä'],
+      [html('&auml;'), 'ä'],
+      [typed('application/json', '"ä"'), '"ä"'],
+      [html('<!-- <meta charset=utf-8> --><meta name=a content="charset=utf-8">ä'), 'ä', true],
+      [typed('text/plain; charset=unknown', 'ä'), 'ä', true],
+    ];
+    const laptop = new Laptop(Object.fromEntries(cases.map(([reply], i) => [`/${i}`, reply])));
+    for (const [i, [, text, lacksCharset]] of cases.entries()) {
+      const result = await laptop.open(`shop.test/${i}`);
+      expect([i, result, 'lacksCharset' in result]).toMatchObject([i, { text }, lacksCharset === true]);
+    }
+    expect(await laptop.type('open shop.test/9')).toContain('declares no charset');
+  });
+
   it('gives each request its own connection and cause', async () => {
     const laptop = new Laptop({ '/': redirect(302, '/page'), '/page': html('<img src=a><img src=b>') });
     const { request } = await laptop.load({ do: 'open', url: 'shop.test' });
@@ -118,6 +205,7 @@ describe('the browser', () => {
     };
     expect(await outcome('shop.test/loop')).toBe('too-many-redirects 0s');
     expect(laptop.log).toHaveLength(MAX_REDIRECTS + 1);
+    expect(await outcome('shop.test:6000')).toBe('unsafe-port 0s');
     expect(await outcome('shop.test:82')).toBe('refused 0s');
     expect(await outcome('shop.test:81')).toBe('reset 0s');
     expect(await outcome('https://shop.test:80')).toBe('tls 0s');
@@ -230,7 +318,7 @@ describe('cookies', () => {
     const removal = { 'set-cookie': 'a=; Path=/; Max-Age=0' };
     const site = { '/app/set': { headers }, '/remove': { headers: removal } };
     const laptop = new Laptop(site, publicCertificate(['shop.test'], EPOCH), tls);
-    await laptop.open('shop.test/app/set');
+    await laptop.open('https://shop.test/app/set');
     const sentTo = async (url: string): Promise<string | undefined> => {
       await laptop.open(url);
       return laptop.lastHeaders['cookie'];

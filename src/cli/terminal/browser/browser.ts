@@ -5,19 +5,12 @@ import { MILLISECOND, SECOND, type Cancel, type Deferred, type Env, type Micros 
 import type { FileSystem } from '../../../unix/file-system.ts';
 import { EMPTY_SOURCE, NULL_SINK } from '../../../unix/pipe.ts';
 import { runTask, Task, type ContainerContext } from '../../../unix/task.ts';
-import {
-  encodeForm,
-  formatAddress,
-  originOf,
-  parseTyped,
-  resolve,
-  schemeIn,
-  withoutQuery,
-  type Address,
-} from './address.ts';
+import { formatAddress, originOf, parseTyped, resolve, schemeIn, type Address } from './address.ts';
 import { Client, Profile, type PageRequest } from './client.ts';
+import { formBody, urlEncode } from './form.ts';
 import { MAX_HISTORY, MAX_URL_LENGTH } from './limits.ts';
 import { loadPage, type Loaded } from './load-page.ts';
+import type { Referrer } from './referrer.ts';
 
 const REPEAT_INTERVAL = SECOND;
 /** At an exact interval, steady visitors would keep the browser in the same slots of a proxy's round robin, so it might never see a canary. */
@@ -94,24 +87,24 @@ export class Browser {
     const [here, address] = [this.#address, resolve(href, this.#shown?.base ?? this.#address)];
     // A link to a part of the same page sends no request.
     if (here && address?.fragment && formatUrl(address) === formatUrl(here)) return;
-    void this.#load(entryFor(href, address), 'user', true);
+    void this.#load(entryFor(href, address, this.#shown?.referrer), 'user', true);
   }
 
-  #submit({ action, method, fields }: Extract<BrowserInput, { do: 'submit' }>): void {
+  #submit({ action, method, fields, enctype }: Extract<BrowserInput, { do: 'submit' }>): void {
     if (schemeIn(action) === 'javascript') return;
     const address = action === '' ? this.#address : resolve(action, this.#shown?.base ?? this.#address);
-    const form = encodeForm(fields);
+    const referrer = this.#shown?.referrer;
     let entry: Entry;
     if (address === undefined) entry = entryFor(action, undefined);
-    else if (method === 'POST') entry = { address, form };
-    else entry = entryFor(action, resolve(`${originOf(address)}${withoutQuery(address.path)}?${form}`));
+    else if (method === 'POST') entry = { address, form: formBody(fields, enctype, this.#env), referrer };
+    else entry = entryFor(action, resolve(`?${urlEncode(fields)}${address.fragment}`, address), referrer);
     void this.#load(entry, 'user', true);
   }
 
   #back(): void {
     const entry = this.#history.pop();
     // Going back never sends a form again.
-    if (entry !== undefined) void this.#load(typeof entry === 'string' ? entry : { address: entry.address }, 'user');
+    if (entry !== undefined) void this.#load(typeof entry === 'string' ? entry : { ...entry, form: undefined }, 'user');
   }
 
   #reload(by: LoadStartNote['by']): void {
@@ -166,12 +159,12 @@ export class Browser {
     this.#running = undefined;
     this.#isRepeating &&= methodOf(loaded.entry) === 'GET';
     this.#reportState();
-    const { result, refresh } = loaded;
+    const { result, refresh, referrer } = loaded;
     if (this.#isRepeating) this.#schedule(this.#repeatDelay(result, duration), () => this.#reload('repeat'));
     else if (refresh !== undefined)
       this.#schedule(
         Math.max(refresh.delay, REPEAT_INTERVAL),
-        () => void this.#load({ address: refresh.address }, 'repeat'),
+        () => void this.#load({ address: refresh.address, referrer }, 'repeat'),
       );
   }
 
@@ -194,8 +187,8 @@ export class Browser {
   }
 }
 
-const entryFor = (text: string, address: Address | undefined): Entry =>
-  address === undefined ? text.slice(0, MAX_URL_LENGTH) : { address };
+const entryFor = (text: string, address: Address | undefined, referrer?: Referrer): Entry =>
+  address === undefined ? text.slice(0, MAX_URL_LENGTH) : { address, referrer };
 
 const urlOf = (entry: Entry): string => (typeof entry === 'string' ? entry : formatAddress(entry.address));
 

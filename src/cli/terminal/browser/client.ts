@@ -1,4 +1,5 @@
 import { textToBase64 } from '../../../lib/base64.ts';
+import { byteLength } from '../../../lib/byte-text.ts';
 import type { FailureResult, LoadFailure } from '../../../sim/browser-notes.ts';
 import { continueUnder } from '../../../sim/continue-under.ts';
 import { SECOND, SYSTEM_AUTHORITIES } from '../../../sim/env.ts';
@@ -9,7 +10,9 @@ import type { Task } from '../../../unix/task.ts';
 import { formatAddress, originOf, resolve, type Address } from './address.ts';
 import { describeUntrusted, fetchCertificate } from './certificate.ts';
 import { CookieJar } from './cookies.ts';
+import type { FormBody } from './form.ts';
 import { MAX_PAGE_SIZE, MAX_REDIRECTS, PAGE_TOO_LARGE } from './limits.ts';
+import { afterRedirect, referrerHeaders, type Referrer } from './referrer.ts';
 
 const CONNECT_TIMEOUT = 5 * SECOND;
 const RESPONSE_TIMEOUT = 30 * SECOND;
@@ -20,12 +23,22 @@ const ACCEPT = {
   image: 'image/webp,image/svg+xml,image/*,*/*;q=0.8',
 };
 
+/** The Fetch Standard's bad ports, which belong to other protocols. */
+const BAD_PORTS: ReadonlySet<number> = new Set([
+  1, 7, 9, 11, 13, 15, 17, 19, 20, 21, 22, 23, 25, 37, 42, 43, 53, 69, 77, 79, 87, 95, 101, 102, 103, 104, 109, 110,
+  111, 113, 115, 117, 119, 123, 135, 137, 139, 143, 161, 179, 389, 427, 465, 512, 513, 514, 515, 526, 530, 531, 532,
+  540, 548, 554, 556, 563, 587, 601, 636, 989, 990, 993, 995, 1719, 1720, 1723, 2049, 3659, 4045, 4190, 5060, 5061,
+  6000, 6566, 6665, 6666, 6667, 6668, 6669, 6679, 6697, 10080,
+]);
+
 type Destination = keyof typeof ACCEPT;
 
 export interface PageRequest {
   readonly address: Address;
-  /** The encoded fields of a POST request. */
-  readonly form?: string;
+  /** Makes it a POST request. */
+  readonly form?: FormBody | undefined;
+  /** Undefined for an address that the user has typed. */
+  readonly referrer?: Referrer | undefined;
 }
 
 export interface Failure extends FailureResult {
@@ -90,8 +103,12 @@ export class Client {
           response: failure('too-many-redirects', `The browser follows at most ${MAX_REDIRECTS} redirects.`),
         };
       // Only 307 and 308 repeat a POST.
-      request = response.status >= 307 ? { ...request, address } : { address };
-      cause = this.step(formatAddress(address));
+      request = {
+        address: { ...address, fragment: address.fragment || request.address.fragment },
+        form: response.status >= 307 ? request.form : undefined,
+        referrer: request.referrer && afterRedirect(request.referrer, request.address, address),
+      };
+      cause = this.step(formatAddress(request.address));
     }
   }
 
@@ -103,7 +120,8 @@ export class Client {
 
   async #send(request: PageRequest, destination: Destination): Promise<HttpResponse | Failure> {
     const { address } = request;
-    const { host } = address;
+    const { host, port } = address;
+    if (BAD_PORTS.has(port)) return failure('unsafe-port', `Browsers block port ${port}. Use another port, or curl.`);
     let unresolved = failure('unknown-name', unknownSiteHint(this.task, host));
     const onTimeout = (): void => void (unresolved = failure('dns-timeout'));
     const ip = loopbackFor(host) ?? (await findHost(this.task, host, undefined, onTimeout));
@@ -127,7 +145,7 @@ export class Client {
       url: address,
       ip,
       headers: this.#headers(request, destination),
-      body: form ?? '',
+      body: form?.body ?? '',
       timeout: RESPONSE_TIMEOUT,
       connectTimeout: CONNECT_TIMEOUT,
       // The transport knows no exceptions, so the browser checks the certificate of such a host itself.
@@ -151,7 +169,7 @@ export class Client {
     return certificate && { ...failure('certificate'), certificate, rejected: { host, pem } };
   }
 
-  #headers({ address, form }: PageRequest, destination: Destination): Record<string, string> {
+  #headers({ address, form, referrer }: PageRequest, destination: Destination): Record<string, string> {
     const { logins, cookies } = this.#profile;
     const cookie = cookies.headerFor(address, this.task.env.now());
     if (address.login !== undefined) logins.set(originOf(address), address.login);
@@ -161,10 +179,8 @@ export class Client {
       accept: ACCEPT[destination],
       ...(cookie !== '' && { cookie }),
       ...(login !== undefined && { authorization: `Basic ${textToBase64(login)}` }),
-      ...(form !== undefined && {
-        'content-type': 'application/x-www-form-urlencoded',
-        'content-length': String(form.length),
-      }),
+      ...(form && { 'content-type': form.type, 'content-length': String(byteLength(form.body)) }),
+      ...(referrer && referrerHeaders(referrer, address, form !== undefined)),
     };
   }
 }

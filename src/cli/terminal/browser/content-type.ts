@@ -29,6 +29,3 @@ export function sniffType(body: string): string {
 }
 
 export const dataUri = (type: string, body: string): string => `data:${type};base64,${textToBase64(body)}`;
-
-/** Shows bytes that aren't UTF-8 as browsers do. */
-export const readable = (body: string): string => body.replace(/\p{Surrogate}/gu, '\ufffd');

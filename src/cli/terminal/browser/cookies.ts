@@ -4,7 +4,7 @@ import { fromCivil, SECOND } from '../../../lib/time.ts';
 import type { Url } from '../../../lib/url.ts';
 import type { Micros } from '../../../sim/env.ts';
 import { isAddress } from '../../../unix/commands/name-lookup.ts';
-import { withoutQuery } from './address.ts';
+import { isTrustworthy, withoutQuery } from './address.ts';
 import { MAX_COOKIE_SIZE, MAX_COOKIES } from './limits.ts';
 
 interface Cookie {
@@ -28,12 +28,14 @@ export class CookieJar {
     for (const line of header.split(/, (?=[^;,=\s]+=)/)) if (line.length <= MAX_COOKIE_SIZE) this.#set(line, url, now);
   }
 
-  #set(line: string, { host, path: requested }: Url, now: Micros): void {
+  #set(line: string, url: Url, now: Micros): void {
+    const { host, path: requested } = url;
     // The library would parse Expires with Date, which simulated code can't use.
     const parsed = parseSetCookie(line.replace(EXPIRES, ''), { decode: (value) => value });
     const { name, value = '', maxAge, secure = false } = parsed;
     const domain = parsed.domain?.replace(/^\./, '').toLowerCase() || undefined;
     if (name === '' || (domain !== undefined && !isWithin(host, domain))) return;
+    if (secure && !isTrustworthy(url)) return;
     const folder = withoutQuery(requested).split('/').slice(0, -1).join('/') || '/';
     const cookie: Cookie = {
       pair: `${name}=${value}`,
@@ -51,9 +53,10 @@ export class CookieJar {
   }
 
   /** The Cookie header of a request, or an empty string. */
-  headerFor({ host, path, secure }: Url, now: Micros): string {
+  headerFor(url: Url, now: Micros): string {
+    const { host, path } = url;
     return [...this.#cookies.values()]
-      .filter((cookie) => cookie.expires > now && (secure || !cookie.isSecure))
+      .filter((cookie) => cookie.expires > now && (!cookie.isSecure || isTrustworthy(url)))
       .filter(({ domain, includesSubdomains }) => (includesSubdomains ? isWithin(host, domain) : host === domain))
       .filter((cookie) => cookie.path === withoutQuery(path) || path.startsWith(cookie.path.replace(/\/?$/, '/')))
       .sort((a, b) => b.path.length - a.path.length)

@@ -30,6 +30,8 @@ export class HtmlDocument {
   base: string | undefined;
   /** The `content` of `<meta http-equiv="refresh">`. */
   refresh: string | undefined;
+  /** The `content` of `<meta name="referrer">`. */
+  referrerPolicy: string | undefined;
   #title: string | undefined;
   readonly #text: string[] = [];
   readonly #open: { readonly name: string; readonly isHidden: boolean; readonly isPre: boolean }[] = [];
@@ -69,6 +71,8 @@ export class HtmlDocument {
     if (name === 'base') this.base ??= attributes['href'];
     if (name === 'meta' && attributes['http-equiv']?.toLowerCase() === 'refresh')
       this.refresh ??= attributes['content'];
+    if (name === 'meta' && attributes['name']?.toLowerCase() === 'referrer')
+      this.referrerPolicy = attributes['content'];
     if (name === 'link') return this.#addLink(attributes);
     if (OMITTED_TAGS.has(name)) return;
     this.pieces.push(`<${name}`);

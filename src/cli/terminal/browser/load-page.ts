@@ -6,16 +6,20 @@ import { SECOND, type Micros } from '../../../sim/env.ts';
 import { NOTE_HEADER } from '../../../sim/net/downloads.ts';
 import type { HttpResponse } from '../../../sim/net/http.ts';
 import { resolve, withoutQuery, type Address } from './address.ts';
+import { decodeBody, type Decoded } from './charset.ts';
 import { failure, type Client, type Failure, type PageRequest } from './client.ts';
-import { dataUri, declaredType, readable, sniffType } from './content-type.ts';
+import { dataUri, declaredType, sniffType } from './content-type.ts';
 import { HtmlDocument } from './html.ts';
 import { MAX_PAGE_SIZE, MAX_URL_LENGTH, PAGE_TOO_LARGE } from './limits.ts';
+import { referrerOf, type Referrer } from './referrer.ts';
 import { resourceOf, Subresources } from './subresources.ts';
 
 interface Content extends Pick<Failure, 'rejected'> {
   readonly result: LoadResult;
   /** The address of the page's `<base>` element. */
   readonly base?: Address | undefined;
+  /** For the requests that the page's links and forms start. */
+  readonly referrer?: Referrer;
   /** What `<meta http-equiv="refresh">` asks for. */
   readonly refresh?: { readonly delay: Micros; readonly address: Address } | undefined;
 }
@@ -66,25 +70,32 @@ async function contentOf(client: Client, address: Address, response: HttpRespons
     return { result: { kind: 'text', status, text } };
   }
   const type = declaredType(response) ?? sniffType(body);
-  if (type === 'text/html' || type === 'application/xhtml+xml') return pageOf(client, address, status, readable(body));
+  if (type === 'text/html' || type === 'application/xhtml+xml')
+    return pageOf(client, address, response, decodeBody(response, type));
   if (type.startsWith('image/')) {
     const name = escapeHtml(withoutQuery(address.path).split('/').at(-1) ?? '');
     const image = `<img alt="${name}" style="max-width: 100%" src="${dataUri(type, body)}">`;
-    return pageOf(client, address, status, `<title>${name}</title>${image}`);
+    return pageOf(client, address, response, { text: `<title>${name}</title>${image}` });
   }
-  if (TEXT_TYPE.test(type) || body === '') return { result: { kind: 'text', status, text: readable(body) } };
+  if (TEXT_TYPE.test(type) || body === '') return { result: { kind: 'text', status, ...decodeBody(response, type) } };
   return { result: failure('unsupported-type', `This browser can't show ${type}. Download it with curl -O.`) };
 }
 
-async function pageOf(client: Client, address: Address, status: number, html: string): Promise<Content> {
-  const document = new HtmlDocument(html);
+async function pageOf(
+  client: Client,
+  address: Address,
+  { status, headers }: HttpResponse,
+  decoded: Decoded,
+): Promise<Content> {
+  const document = new HtmlDocument(decoded.text);
+  const referrer = referrerOf(address, headers['referrer-policy'], document.referrerPolicy);
   const base = document.base === undefined ? undefined : resolve(document.base, address);
   const page = resourceOf(document.pieces, base ?? address);
   if (page.size > MAX_PAGE_SIZE) return { result: failure('too-large', `${PAGE_TOO_LARGE}.`) };
   const { title, text, hasScripts } = document;
-  const inlined = await new Subresources(client).inline(page);
+  const inlined = await new Subresources(client).inline(page, referrer);
   const refresh = parseRefresh(document.refresh ?? '', address, page.base);
-  return { result: { kind: 'page', status, title, text, hasScripts, ...inlined }, base, refresh };
+  return { result: { kind: 'page', status, ...decoded, title, text, hasScripts, ...inlined }, base, refresh, referrer };
 }
 
 /** `5`, or `0; url=/login`. */

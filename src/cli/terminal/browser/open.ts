@@ -73,6 +73,8 @@ function report(task: Task, { url, took, result }: LoadEndNote): string {
   const { hasScripts = false, missing = [] } = result.kind === 'page' ? result : {};
   const notes = missing.map(({ url, reason }) => `(${url} didn't load: ${reason})`);
   if (hasScripts) notes.push("(The page has scripts, which this browser doesn't run.)");
+  if (result.lacksCharset)
+    notes.push('(The page declares no charset, so real browsers may garble its non-ASCII characters.)');
   return `${[head, ...shown, ...notes].join('\n')}\n`;
 }
 

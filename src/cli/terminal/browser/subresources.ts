@@ -2,10 +2,12 @@ import { LimitError, limitText } from '../../../lib/limits.ts';
 import { formatUrl } from '../../../lib/url.ts';
 import { FAILURE_CODES, type FailureResult, type PageResult } from '../../../sim/browser-notes.ts';
 import { resolve, type Address } from './address.ts';
-import type { Client, Fetched } from './client.ts';
-import { dataUri, declaredType, readable, sniffType } from './content-type.ts';
+import { decodeBody } from './charset.ts';
+import type { Client, Fetched, PageRequest } from './client.ts';
+import { dataUri, declaredType, sniffType } from './content-type.ts';
 import { splitCss, type Piece, type Reference } from './css.ts';
 import { MAX_PAGE_SIZE, MAX_REFERENCES, MAX_SUBRESOURCES, PAGE_TOO_LARGE } from './limits.ts';
+import type { Referrer } from './referrer.ts';
 
 /** A page, a style sheet or an image. An image is one piece: its `data:` URI. */
 interface Resource {
@@ -42,22 +44,22 @@ export class Subresources {
     this.#client = client;
   }
 
-  async inline(page: Resource): Promise<Pick<PageResult, 'html' | 'missing'>> {
-    await this.#fetchAll(page);
+  async inline(page: Resource, referrer: Referrer): Promise<Pick<PageResult, 'html' | 'missing'>> {
+    await this.#fetchAll(page, referrer);
     this.#room -= page.size;
     const html = this.#render(page, []);
     return { html, missing: Array.from(this.#missing, ([url, reason]) => ({ url, reason })) };
   }
 
-  async #fetchAll({ pieces, base }: Resource): Promise<void> {
+  async #fetchAll({ pieces, base }: Resource, referrer: Referrer): Promise<void> {
     const references = pieces.filter((piece) => typeof piece !== 'string');
     if (this.#keys.size + references.length > MAX_REFERENCES)
       throw new LimitError(`${MAX_REFERENCES} references to style sheets and images`);
-    await Promise.all(references.flatMap((reference) => this.#request(reference, base) ?? []));
+    await Promise.all(references.flatMap((reference) => this.#request(reference, base, referrer) ?? []));
   }
 
   /** Returns undefined if the reference needs no request. */
-  #request(reference: Reference, base: Address): Promise<void> | undefined {
+  #request(reference: Reference, base: Address, referrer: Referrer): Promise<void> | undefined {
     const { destination, href } = reference;
     const address = resolve(href, base);
     const url = address === undefined ? href.slice(0, 200) : formatUrl(address);
@@ -68,19 +70,24 @@ export class Subresources {
     this.#entries.set(key, { url });
     if (this.#isFull) this.#missing.set(url, limitText(`${MAX_SUBRESOURCES} style sheets and images`));
     else if (address === undefined) this.#missing.set(url, 'not an http or https address');
-    else return this.#download(key, url, address, destination);
+    else return this.#download(key, url, { address, referrer }, destination);
     return undefined;
   }
 
-  async #download(key: string, url: string, address: Address, destination: Reference['destination']): Promise<void> {
-    const fetched = await this.#client.request({ address }, destination);
+  async #download(
+    key: string,
+    url: string,
+    request: PageRequest & { referrer: Referrer },
+    destination: Reference['destination'],
+  ): Promise<void> {
+    const fetched = await this.#client.request(request, destination);
     const size = 'body' in fetched.response ? fetched.response.body.length : 0;
     // What can't fit anyway isn't worth parsing.
     const resource = this.#received + size > MAX_PAGE_SIZE ? PAGE_TOO_LARGE : read(fetched, destination);
     if (typeof resource === 'string') return void this.#missing.set(url, resource);
     this.#received += size;
     this.#entries.set(key, { url, resource });
-    await this.#fetchAll(resource);
+    await this.#fetchAll(resource, { ...request.referrer, address: resource.base });
   }
 
   /** `importers`: a sheet that imports one of them would never end. */
@@ -107,7 +114,7 @@ function read({ request, response }: Fetched, destination: Reference['destinatio
   const declared = declaredType(response);
   if (destination === 'style') {
     if (declared !== undefined && declared !== 'text/css') return `the content type is ${declared}, not text/css`;
-    return resourceOf(splitCss(readable(response.body)), request.address);
+    return resourceOf(splitCss(decodeBody(response, 'text/css').text), request.address);
   }
   const type = declared?.startsWith('image/') ? declared : sniffType(response.body);
   if (!type.startsWith('image/')) return `the content type is ${declared ?? type}, not an image`;

@@ -115,6 +115,7 @@
       do: 'submit',
       action: setting('data-kubarium-action', 'data-kubarium-formaction'),
       method: method === 'POST' ? method : 'GET',
+      enctype: setting('enctype', 'formenctype').toLowerCase(),
       fields: [...new FormData(form, submitter)],
     });
     // The response is often the same page, which would otherwise keep what was typed.

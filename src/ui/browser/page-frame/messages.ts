@@ -1,5 +1,5 @@
 // The frame holds a stranger's page, so its messages are checked like any other input.
-import type { BrowserInput } from '../../../api/browser.ts';
+import { parseSubmission, type BrowserInput } from '../../../api/browser.ts';
 
 export type PageInput = Extract<BrowserInput, { do: 'follow' | 'submit' }>;
 
@@ -11,18 +11,13 @@ type FrameMessage =
 const MAX_INPUT_LENGTH = 65_536;
 const KEYS: readonly unknown[] = ['Escape', 'F6', 'k'];
 
-const isField = (field: unknown): field is [string, string] =>
-  Array.isArray(field) && field.length === 2 && typeof field[0] === 'string' && typeof field[1] === 'string';
-
 /** Returns undefined for anything that the frame's script doesn't send. */
 export function readFrameMessage(data: unknown): FrameMessage | undefined {
-  const { do: kind, href, action, method, fields, key, shiftKey } = Object(data) as Record<string, unknown>;
+  const { do: kind, href, key, shiftKey } = Object(data) as Record<string, unknown>;
   if (kind === 'key' && KEYS.includes(key)) return { do: kind, key: String(key), shiftKey: shiftKey === true };
   if (kind === 'follow' && typeof href === 'string') return limited({ do: kind, href }, 'link');
-  if (kind !== 'submit' || typeof action !== 'string' || (method !== 'GET' && method !== 'POST')) return undefined;
-  return Array.isArray(fields) && fields.every(isField)
-    ? limited({ do: kind, action, method, fields }, 'form')
-    : undefined;
+  const submission = kind === 'submit' ? parseSubmission(Object(data)) : undefined;
+  return submission && limited(submission, 'form');
 }
 
 function limited(input: PageInput, what: string): FrameMessage {

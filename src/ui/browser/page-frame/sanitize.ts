@@ -7,7 +7,7 @@ const CONFIG = {
   USE_PROFILES: { html: true, svg: true },
   FORBID_TAGS: ['audio', 'video', 'source', 'track', 'template', 'animatecolor', 'animatemotion', 'animatetransform'],
   FORBID_ATTR: ['srcset', 'poster', 'download', 'autofocus', 'accesskey'],
-  ADD_ATTR: ['form', 'formmethod', 'formnovalidate', 'text', 'link', 'vlink', 'alink'],
+  ADD_ATTR: ['form', 'formenctype', 'formmethod', 'formnovalidate', 'text', 'link', 'vlink', 'alink'],
   // This would remove common field names, such as "name" and "title". The frame's script copes with clobbering itself.
   SANITIZE_DOM: false,
 } satisfies Config;
