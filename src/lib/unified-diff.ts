@@ -52,7 +52,7 @@ function linesOf(text: string): string[] {
 const MAX_PAIRS = 25_000_000;
 
 /** Throws LimitError. */
-function editsOf(a: string[], b: string[]): Edit[] {
+export function editsOf(a: string[], b: string[]): Edit[] {
   let [start, end] = [0, 0];
   const shorter = Math.min(a.length, b.length);
   while (start < shorter && a[start] === b[start]) start++;

@@ -5,7 +5,8 @@ import { restOf, sentences, type Headline } from '../explain/headline/headline.t
 import { freshAt, headlineOf, problemOf } from '../explain/headline/index.ts';
 import { searchOptionsOf, searchResultOf } from '../explain/proof/cause-search.ts';
 import { effectOf } from '../explain/proof/effect-of.ts';
-import { changeReport, diffOf } from '../explain/proof/field-report.ts';
+import { diffOf } from '../explain/proof/field-diff.ts';
+import { changeReport } from '../explain/proof/field-report.ts';
 import { goalOf } from '../explain/proof/goal-of.ts';
 import { explain } from '../explain/questions/index.ts';
 import type { Facts } from '../explain/questions/question.ts';
@@ -99,7 +100,7 @@ function testedChangeOf(search: FieldSearch): TestedChange {
       field: pathText(change.edit.path),
       before: change.before,
       after: change.edit.value,
-      ...change.source,
+      ...(change.source?.line !== undefined && { file: change.source.file, line: change.source.line }),
       command: change.command,
       diff: diffOf(change)
         .map(({ sign, text }) => `${sign} ${text}\n`)

@@ -1,7 +1,6 @@
-// The words and the diff for the result of a search inside the user's objects.
-import { pathText, withValueAt, type Path } from '../../lib/field-path.ts';
+// The words for the result of a search inside the user's objects.
+import { pathText } from '../../lib/field-path.ts';
 import { isObject, type Json } from '../../lib/json.ts';
-import { emitYaml } from '../../lib/yaml/index.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { workingPart } from '../../proof/command-line.ts';
@@ -73,7 +72,7 @@ export function changeText(change: FieldChange): string {
 
 /** `notes.yaml, line 14`, or else the command. */
 function placeText({ source, command, at }: FieldChange): string {
-  if (source !== undefined) return `${source.file}, line ${source.line}`;
+  if (source !== undefined) return source.line === undefined ? source.file : `${source.file}, line ${source.line}`;
   return `${shortened(workingPart(command).split('\n', 1)[0]?.replace(/ <<.*/, '') ?? '', MAX_COMMAND)}, at ${duration(at)}`;
 }
 
@@ -137,41 +136,4 @@ function triedText({ outcome, tried, replays }: FieldSearch): string {
       ? 'The search used up its budget, so other fields are untested.'
       : 'Something may be missing, and the search never adds a field or an object.';
   return `No tested change made it work. ${counted(replays, 'replay')} tried ${fields}. ${end}`;
-}
-
-export interface DiffLine {
-  readonly sign: ' ' | '-' | '+';
-  readonly text: string;
-}
-
-const MAX_CONTEXT = 2;
-const MAX_DIFF_LINES = 8;
-
-/** The changed lines in YAML, below their nearest parents. */
-export function diffOf({ edit: { path, value }, before, object }: FieldChange): DiffLine[] {
-  if (path.length === 0) return [`kind: ${object.kind}`, `name: ${object.name}`].map((text) => ({ sign: '-', text }));
-  const start = path.findLastIndex((step, i) => typeof step === 'string' && i < path.length - MAX_CONTEXT + 1);
-  const shown: Path = path.slice(Math.max(0, start - 1)).map((step) => (typeof step === 'number' ? 0 : step));
-  const linesOf = (field: Json | undefined): string[] =>
-    field === undefined
-      ? []
-      : emitYaml(withValueAt({}, shown, field))
-          .trimEnd()
-          .split('\n');
-  const [old, next] = [linesOf(before), linesOf(value)];
-  const marker = linesOf('\0');
-  const parents = marker.length - 1;
-  const isShared = (line: string, i: number): boolean => i < parents || (old.includes(line) && next.includes(line));
-  const rows = (lines: readonly string[], sign: DiffLine['sign']): DiffLine[] => {
-    const own = lines.filter((line, i) => !isShared(line, i));
-    return [...own.slice(0, MAX_DIFF_LINES), ...(own.length > MAX_DIFF_LINES ? ['…'] : [])].map((text) => ({
-      sign,
-      text,
-    }));
-  };
-  return [
-    ...marker.slice(0, parents).map((text) => ({ sign: ' ' as const, text })),
-    ...rows(old, '-'),
-    ...rows(next, '+'),
-  ];
 }

@@ -5,7 +5,7 @@ import { MINUTE, type Micros } from '../../sim/env.ts';
 import type { Input } from '../../sim/session.ts';
 import type { Goal } from './goal.ts';
 import type { Safeguard } from './safeguards.ts';
-import type { SourceLine } from './source.ts';
+import type { SourceLine } from './source-line.ts';
 
 export interface ObjectName {
   readonly kind: string;

@@ -1,9 +1,15 @@
 import type { ReactNode } from 'react';
-import { changeReport, changeText, diffOf } from '../../explain/proof/field-report.ts';
+import { useStore } from 'zustand';
+import { diffOf } from '../../explain/proof/field-diff.ts';
+import { changeReport, changeText } from '../../explain/proof/field-report.ts';
 import { lastWriteOf } from '../../observe/selectors/log-rows.ts';
 import type { Goal } from '../../proof/fields/goal.ts';
+import { findAgain } from '../../proof/fields/source-line.ts';
 import { editsInput, maxReplaysFor, type FieldChange, type FieldSearch } from '../../proof/fields/tested-change.ts';
+import { visibleFiles } from '../session/laptop-files.ts';
+import { tell } from '../session/messages.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
+import { initialVersion } from '../session/use-release.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import { openPanel } from '../widgets/panes/frame-store.ts';
 import { backgroundSearch, SearchControls, type SearchStatus } from './background-search.tsx';
@@ -22,7 +28,7 @@ export function FieldSearchBox({ goal, isManual }: { readonly goal: Goal; readon
     isManual,
     search: (worker, recording, onProgress) => worker.findChange(recording, goal, onProgress),
   });
-  const result = search.status?.kind === 'done' ? search.status.result : undefined;
+  const result = useCurrentLines(search.status?.kind === 'done' ? search.status.result : undefined);
   const { says, notes } = result ? changeReport(result) : { says: summaryOf(search.status), notes: [] };
   return (
     <section
@@ -47,6 +53,20 @@ export function FieldSearchBox({ goal, isManual }: { readonly goal: Goal; readon
   );
 }
 
+/** The search read the files as they were when the command ran, and the user may have edited them since. */
+function useCurrentLines(search: FieldSearch | undefined): FieldSearch | undefined {
+  const { work } = useRun();
+  const files = useStore(work.state, (state) => state.files);
+  const drafts = useStore(work.state, (state) => state.drafts);
+  const update = (change: FieldChange): FieldChange => {
+    const { source } = change;
+    if (source === undefined) return change;
+    const content = drafts.get(source.file) ?? files.get(source.file);
+    return content === undefined ? change : { ...change, source: findAgain(source, content) };
+  };
+  return search && { ...search, changes: search.changes.map(update) };
+}
+
 function summaryOf(status: SearchStatus<FieldSearch> | undefined): string {
   if (status?.kind === 'failed') return `The search failed: ${status.error}`;
   const verb = status?.kind === 'running' ? 'is replaying' : 'can replay';
@@ -56,12 +76,18 @@ function summaryOf(status: SearchStatus<FieldSearch> | undefined): string {
 function Actions({ search: { changes, until } }: { readonly search: FieldSearch }): ReactNode {
   const page = usePage();
   const run = useRun();
-  const edit = ({ source, object: { kind, name, namespace } }: FieldChange): void => {
-    if (source === undefined)
+  const exists = async (file: string): Promise<boolean> => {
+    const { samplesFor } = await import('../../cli/terminal/samples/index.ts');
+    const { files, drafts } = run.work.state.getState();
+    return drafts.has(file) || visibleFiles(files, samplesFor(initialVersion(run))).has(file);
+  };
+  const edit = async ({ source, object: { kind, name, namespace } }: FieldChange): Promise<void> => {
+    if (source === undefined || !(await exists(source.file)))
       return runInTerminal(run, [`kubectl edit ${kind.toLowerCase()} ${name}${namespace ? ` -n ${namespace}` : ''}`]);
     openPanel('editor', true);
     openPanel('dock', true);
-    run.view.getState().set({ left: { kind: 'editor', ...source } });
+    run.view.getState().set({ left: { kind: 'editor', file: source.file, line: source.line } });
+    if (source.line === undefined) tell(run, `${source.file} has changed, and the line could not be found again.`);
   };
   const tryIt = async (): Promise<void> => {
     const { branchesOf } = await import('../session/branches/branches.ts');
@@ -80,7 +106,7 @@ function Actions({ search: { changes, until } }: { readonly search: FieldSearch 
   return (
     <footer>
       {changes.map((change) => (
-        <button key={JSON.stringify(change.edit)} type="button" onClick={() => edit(change)}>
+        <button key={JSON.stringify(change.edit)} type="button" onClick={() => void edit(change)}>
           {changes.length === 1
             ? 'Open in the editor'
             : `Open ${change.source?.file ?? change.object.name} in the editor`}
