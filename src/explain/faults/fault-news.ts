@@ -12,7 +12,8 @@ export function newsAt(history: History, world: World, at: Micros, isVeiled = fa
   if (healed.length === 0) return '';
   // Each text describes the moment after its own heal, so the next heal of the same instant may outdate it.
   const done = healed.length > 1 ? `${healed.length} faults were healed` : sentence(healed[0] ?? '');
-  if (isVeiled) return `${done}.`;
+  // A heal's own text says whether another fault still affects its target.
+  if (isVeiled) return healed.length > 1 ? `${done}.` : 'The fault was healed.';
   const left = brokenNow(world);
   return left.length === 0 ? `${done}. Everything is healed.` : `${done}. Still broken: ${left.join('; ')}.`;
 }

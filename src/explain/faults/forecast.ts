@@ -1,6 +1,7 @@
 import { shownNames } from '../../observe/model/shown-names.ts';
 import type { World } from '../../observe/model/world.ts';
 import { counted, sentence } from '../../observe/selectors/words.ts';
+import { FUTURE } from '../../sim/faults/fault.ts';
 import type { Fault, Outage, Scene } from '../../sim/faults/index.ts';
 import { podsOf, type Scope } from '../../sim/faults/pod-target.ts';
 import type { Aim } from './aim.ts';
@@ -14,7 +15,7 @@ export function forecastOf(world: World, aim: Aim): string[] {
   const { fault, args, scope, size = '' } = meaning;
   const outage = fault.outage?.(args, scene);
   return [
-    `${sentence(fault.describe(args, scene))}.`,
+    `${sentence(fault.describe(args, scene, FUTURE))}.`,
     ...(scope === undefined ? [] : extentOf(scene, fault, scope)),
     ...(scope !== undefined && fault.name === 'memory-leak' ? leakForecast(world, scene, scope.target, size) : []),
     ...(fault.follows?.(args, scene) ?? []),

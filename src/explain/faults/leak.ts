@@ -28,7 +28,10 @@ function nearestLimit(world: World, scene: Scene, target: PodTarget): { limit: s
 
 /** The rate of a leak that is dropped on a target. Without a limit, only the node's memory ends it. */
 export function leakRate(world: World, scene: Scene, target: PodTarget): string {
-  const rate = (nearestLimit(world, scene, target)?.room ?? MEMORY_SIZE - SYSTEM_MEMORY) / WATCHED_SECONDS;
+  // A rate that depends on the usage would show which container a mystery's leak is filling.
+  const hasMystery = [...world.faults.values()].some(({ mystery }) => mystery !== undefined);
+  const nearest = nearestLimit(hasMystery ? { ...world, loads: new Map() } : world, scene, target);
+  const rate = (nearest?.room ?? MEMORY_SIZE - SYSTEM_MEMORY) / WATCHED_SECONDS;
   return rate >= 2 * MI ? `${Math.min(1_000, Math.round(rate / MI))}Mi/s` : `${Math.max(1, Math.round(rate / KI))}Ki/s`;
 }
 

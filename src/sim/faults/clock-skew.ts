@@ -32,10 +32,10 @@ export const clockSkewFault: Fault<ClockSkew> = {
     return { ...parseSkew(offset), host: hostNamed(scene, name).name };
   },
   targets: ({ host }) => [host],
-  describe({ host, skew, drifts }) {
+  describe({ host, skew, drifts }, _, verb) {
     const size = showMicros(skew < 0 ? -skew : skew);
-    if (drifts) return `the clock on ${host} ${skew < 0 ? 'loses' : 'gains'} ${size} per second`;
-    return `the clock on ${host} is ${size} ${skew < 0 ? 'slow' : 'fast'}`;
+    if (drifts) return `the clock on ${host} ${skew < 0 ? verb('lose', 'loses') : verb('gain', 'gains')} ${size} per second`;
+    return `the clock on ${host} ${verb('be', 'is')} ${size} ${skew < 0 ? 'slow' : 'fast'}`;
   },
   follows: () => ['Timers are not affected.'],
   inject(world, { host, skew, drifts }) {

@@ -9,6 +9,7 @@ const HOST = 'cloud';
 export function cloudApiFault(
   trouble: CloudTrouble,
   texts: Pick<Fault<object>, 'name' | 'label' | 'summary'> & {
+    /** Follows `the cloud API is`. */
     readonly state: string;
     readonly follows: string;
     readonly key: string;
@@ -34,7 +35,7 @@ export function cloudApiFault(
       return {};
     },
     targets: () => [HOST],
-    describe: () => state,
+    describe: (_args, _scene, verb) => `the cloud API ${verb('be', 'is')} ${state}`,
     follows: () => [follows],
     inject(world) {
       tell(world, trouble, 'on');

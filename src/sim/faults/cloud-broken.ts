@@ -6,6 +6,6 @@ export const cloudBrokenFault = cloudApiFault('broken', {
   key: 'z',
   summary: 'makes the cloud API return 503 for every request',
   brief: 'Returns 503 for every request',
-  state: 'the cloud API is broken',
+  state: 'broken',
   follows: 'Machines, disks and load balancers keep working, but cannot be changed.',
 });

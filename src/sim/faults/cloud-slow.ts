@@ -6,6 +6,6 @@ export const cloudSlowFault = cloudApiFault('slow', {
   key: 'a',
   summary: 'delays every cloud API response by 20 s',
   brief: 'Delays every response by 20 s',
-  state: 'the cloud API is slow',
+  state: 'slow',
   follows: 'Changes to machines, disks and load balancers take longer.',
 });

@@ -6,6 +6,6 @@ export const cloudThrottledFault = cloudApiFault('throttled', {
   key: 'q',
   summary: 'limits the cloud API to one request every 10 s; the others get 429',
   brief: 'Rejects most requests with 429',
-  state: 'the cloud API is throttling its clients',
+  state: 'throttling its clients',
   follows: 'Clients retry later, so changes are delayed.',
 });

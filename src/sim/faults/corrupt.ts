@@ -35,7 +35,7 @@ export const corruptFault: Fault<Corrupt> = {
     return { host: host.name, words };
   },
   targets: ({ host }) => [host],
-  describe: ({ host, words }) => `a bit is flipped in a file on ${host}: ${words.join(' ')}`,
+  describe: ({ host, words }, _, verb) => `a bit ${verb('be', 'is')} flipped in a file on ${host}: ${words.join(' ')}`,
   follows: ({ words }) =>
     words.includes('wal')
       ? ['etcd keeps running from memory, but detects the corruption and fails at its next start.']

@@ -36,7 +36,7 @@ export const dnsErrorFault: Fault<DnsError> = {
     return { scope, timesOut: mode === 'timeout' };
   },
   targets: () => [],
-  describe: ({ scope, timesOut }) => `${lookupsOf(scope)} ${timesOut ? 'time out' : 'fail'}`,
+  describe: ({ scope, timesOut }, _, verb) => `${lookupsOf(scope)} ${timesOut ? verb('time out', 'time out') : verb('fail', 'fail')}`,
   follows: ({ timesOut }) => [
     `${timesOut ? 'Queries get no response' : 'Queries get SERVFAIL'}. Open connections and cached addresses keep working.`,
   ],

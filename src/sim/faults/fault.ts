@@ -27,8 +27,8 @@ export interface Fault<Args extends object> {
   parse(words: readonly string[], scene: Scene): Args;
   /** Hosts and `host/process` concerned. */
   targets(args: Args): readonly string[];
-  /** The state of the world while the fault lasts: shown before it, as its preview, and during it. */
-  describe(args: Args, scene: Scene): string;
+  /** The state of the world while the fault lasts. Its preview uses the future tense. */
+  describe(args: Args, scene: Scene, verb: Tense): string;
   /** More that holds from the moment of the fault. */
   follows?(args: Args, scene: Scene): readonly string[];
   /** The parts that stop working. The page draws them and derives the cluster's reaction. */
@@ -36,6 +36,12 @@ export interface Fault<Args extends object> {
   /** Makes it happen. Returns what lasts, or undefined if it is over when it is done. */
   inject(world: World, args: Args, id: string, injector: Injector): Lasting | undefined;
 }
+
+/** Conjugates a verb, given its base form and its present form. */
+export type Tense = (base: string, present: string) => string;
+
+export const PRESENT: Tense = (_, present) => present;
+export const FUTURE: Tense = (base) => `will ${base}`;
 
 /** Lets the chaos monkey inject and heal faults of its own. */
 export interface Injector {
@@ -225,6 +231,8 @@ export interface OnMap {
   podCommand?(where: string): string;
   /** Why it would do nothing on this machine. */
   pointless?(host: SceneHost): string | undefined;
+  /** Why it would do nothing on these Pods. */
+  pointlessOnPods?(scope: Scope, scene: Scene): string | undefined;
 }
 
 /** Something that a person points at. Components and pods are processes. */

@@ -18,7 +18,7 @@ export const fullDiskFault: Fault<{ readonly host: string }> = {
   },
   parse: (words, scene) => ({ host: hostNamed(scene, onlyWord(words, fullDiskFault)).name }),
   targets: ({ host }) => [host],
-  describe: ({ host }) => `the disk on ${host} is full`,
+  describe: ({ host }, _, verb) => `the disk on ${host} ${verb('be', 'is')} full`,
   follows: ({ host }, scene) => [
     'Every write fails with "no space left on device".',
     ...(runs(hostNamed(scene, host), 'etcd') ? ['Its etcd member exits because it can no longer persist writes.'] : []),

@@ -1,10 +1,12 @@
 import type { Dial, Interception } from '../kernel/world.ts';
 import { decodeFrame, encodeFrame, isRequest } from '../net/http-frame.ts';
 import { SCHEME_HEADER } from '../net/http.ts';
+import { containersOf } from './containers.ts';
 import { usage, UsageError, type Fault } from './fault.ts';
 import { ALL_PACKETS } from '../kernel/pod-traffic.ts';
 import { parsePercent, SHARE } from './link.ts';
 import { SCOPE_USAGE, scopeName, type Scope } from './pod-target.ts';
+import type { Scene } from './scene.ts';
 import { disturbPods, isCallTo, parseTraffic } from './traffic.ts';
 
 interface HttpError {
@@ -16,6 +18,16 @@ interface HttpError {
 
 /** The models of databases frame their own protocols like HTTP, but with other methods or paths. */
 const HTTP_METHODS = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS']);
+
+/** The programs of the images that serve no HTTP on any port. */
+const OTHER_PROTOCOLS: ReadonlyMap<string, string> = new Map([
+  ['mariadb', 'MariaDB'],
+  ['memcached', 'Memcached'],
+  ['mongo', 'MongoDB'],
+  ['mysql', 'MySQL'],
+  ['postgres', 'PostgreSQL'],
+  ['redis', 'Redis'],
+]);
 
 export const httpErrorFault: Fault<HttpError> = {
   name: 'http-error',
@@ -29,6 +41,10 @@ export const httpErrorFault: Fault<HttpError> = {
     icon: 'error',
     on: ['pods', 'service', 'call'],
     command: (where) => `http-error 503 30% ${where}`,
+    pointlessOnPods(scope, scene) {
+      const lack = lackOfHttp(scope, scene);
+      return lack && `Nothing would change, because ${lack}. Try Cut network or Slow network.`;
+    },
   },
   sizes: { ...SHARE, implied: { word: '100%', at: 2 } },
   parse([code, ...words], scene) {
@@ -40,8 +56,12 @@ export const httpErrorFault: Fault<HttpError> = {
     return { status: Number(code), share, scope: parseTraffic(words.slice(Number(hasShare)), scene) };
   },
   targets: () => [],
-  describe: ({ scope, status, share }) =>
-    `${scopeName(scope)} returns ${status} for ${share === ALL_PACKETS ? 'all' : `${share / 10_000}% of`} requests`,
+  describe({ scope, status, share }, scene, verb) {
+    const lack = lackOfHttp(scope, scene);
+    if (lack !== undefined) return `${scopeName(scope)} ${verb('return', 'returns')} no errors, because ${lack}`;
+    const part = share === ALL_PACKETS ? 'all' : `${share / 10_000}% of`;
+    return `${scopeName(scope)} ${verb('return', 'returns')} ${status} for ${part} plain HTTP requests`;
+  },
   follows: ({ scope: { caller, target } }) => [
     'The application never sees those requests. TLS and protocols other than HTTP pass untouched.',
     caller === undefined && target.kind !== 'Service'
@@ -60,6 +80,13 @@ export const httpErrorFault: Fault<HttpError> = {
       `${scopeName(args.scope)} no longer returns ${args.status}`,
     ),
 };
+
+/** Undefined: a container of the target may serve HTTP, or none is running. */
+function lackOfHttp({ target, bothWays }: Scope, scene: Scene): string | undefined {
+  const servers = containersOf(scene, target).map(({ program }) => OTHER_PROTOCOLS.get(program));
+  if (bothWays === true || servers.length === 0 || servers.includes(undefined)) return undefined;
+  return `${servers[0] ?? ''} doesn't speak HTTP`;
+}
 
 function errorFor(
   payload: string,

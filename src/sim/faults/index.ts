@@ -2,7 +2,7 @@ import { clockSkewFault } from './clock-skew.ts';
 import { cloudBrokenFault } from './cloud-broken.ts';
 import { cloudSlowFault } from './cloud-slow.ts';
 import { cloudThrottledFault } from './cloud-throttled.ts';
-import { parseMicros, usage, UsageError, type ActiveFault, type Fault, type Scoped } from './fault.ts';
+import { parseMicros, PRESENT, usage, UsageError, type ActiveFault, type Fault, type Scoped } from './fault.ts';
 import { corruptFault } from './corrupt.ts';
 import { dnsErrorFault } from './dns-error.ts';
 import { duplicateFault } from './duplicate.ts';
@@ -182,7 +182,7 @@ function permutations(words: readonly string[]): string[][] {
 /** The state of the world once the command is carried out; throws a UsageError when it cannot be. */
 export function describeFault(command: string, scene: Scene): string {
   const { fault, args } = parseFault(command, scene);
-  return fault.describe(args, scene);
+  return fault.describe(args, scene, PRESENT);
 }
 
 /** The faults that `heal …` ends; undefined for every other command. */

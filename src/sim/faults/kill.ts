@@ -16,7 +16,7 @@ const onPods: Behaviour<Containers> = {
   usage: `kill <target>   ${TARGET_USAGE}`,
   parse: parseRunning,
   targets: ({ running }) => running,
-  describe: ({ scope }) => `${podsName(scope.target)} is killed`,
+  describe: ({ scope }, _, verb) => `${podsName(scope.target)} ${verb('be', 'is')} killed`,
   follows: () => ['Its connections are reset immediately.'],
   outage: ({ running }) => ({ stopped: [], cuts: [], ended: running }),
   inject(world, { scope }) {
@@ -48,7 +48,7 @@ export const killFault: Fault<{ readonly process: string }> = {
     return { process: (passiveNamed(scene, word) ?? processNamed(scene, word)).id };
   },
   targets: ({ process }) => [process],
-  describe: ({ process }, scene) => `${calledIn(scene, process)} is killed`,
+  describe: ({ process }, scene, verb) => `${calledIn(scene, process)} ${verb('be', 'is')} killed`,
   follows: ({ process }, scene) => (passiveNamed(scene, process) ? [] : ['Its connections are reset immediately.']),
   outage: ({ process }) => ({ stopped: [], cuts: [], ended: [process] }),
   inject(world, { process }) {

@@ -13,8 +13,8 @@ const onPods: Behaviour<Scoped & Latency> = {
   usage: `latency <duration>[+-<jitter>] ${SCOPE_USAGE}`,
   parse: ([time = '', ...words], scene) => ({ ...parseLatency(time), scope: parseTraffic(words, scene) }),
   targets: () => [],
-  describe: ({ scope, delay, jitter }) =>
-    `${trafficName(scope)} is ${showMicros(delay)}${jitter === 0 ? '' : ` to ${showMicros(delay + jitter)}`} slower`,
+  describe: ({ scope, delay, jitter }, _, verb) =>
+    `${trafficName(scope)} ${verb('be', 'is')} ${showMicros(delay)}${jitter === 0 ? '' : ` to ${showMicros(delay + jitter)}`} slower`,
   follows: ({ scope }) => [reachOf(scope)],
   inject: (world, { scope, delay, jitter }, id) =>
     disturbPods(world, id, scope, { delay, jitter }, `${trafficName(scope)} is no longer delayed`),
@@ -41,9 +41,9 @@ export const latencyFault: Fault<Links & Latency> = {
     return { ...parseLinks(words, scene), ...parseLatency(time) };
   },
   targets: linkTargets,
-  describe(args) {
+  describe(args, _, verb) {
     const jitter = args.jitter === 0 ? '' : ` (and up to ${showMicros(args.jitter)} more)`;
-    return `packets take ${showMicros(args.delay)} longer${jitter} ${showLinks(args)}`;
+    return `packets ${verb('take', 'take')} ${showMicros(args.delay)} longer${jitter} ${showLinks(args)}`;
   },
   inject: (world, args) =>
     disturb(world, args, { delay: args.delay, jitter: args.jitter }, (still) =>

@@ -15,7 +15,7 @@ const onPods: Behaviour<Scoped & Loss> = {
     scope: parseTraffic(words, scene),
   }),
   targets: () => [],
-  describe: ({ scope, loss }) => `${trafficName(scope)} loses ${loss / 10_000}% of its packets`,
+  describe: ({ scope, loss }, _, verb) => `${trafficName(scope)} ${verb('lose', 'loses')} ${loss / 10_000}% of its packets`,
   follows: ({ scope }) => ['Lost packets are retransmitted later.', reachOf(scope)],
   inject: (world, { scope, loss }, id) =>
     disturbPods(world, id, scope, { loss }, `${trafficName(scope)} no longer loses packets`),
@@ -41,7 +41,7 @@ export const lossFault: Fault<Links & Loss> = {
     return { ...parseLinks(words, scene), loss: parsePercent(share, 'the loss') };
   },
   targets: linkTargets,
-  describe: (args) => `${args.loss / 10_000}% of the packets are lost ${showLinks(args)}`,
+  describe: (args, _, verb) => `${args.loss / 10_000}% of the packets ${verb('be', 'are')} lost ${showLinks(args)}`,
   follows: () => ['Lost packets are retransmitted later.'],
   inject: (world, args) =>
     disturb(world, args, { loss: args.loss }, (still) =>

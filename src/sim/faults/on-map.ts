@@ -32,8 +32,10 @@ export function commandOn(fault: OfferedFault, target: Target, scene: Scene): st
   const { onMap } = fault;
   if (target.kind === 'scope') {
     const where = scopeWords(target.scope);
-    if (onMap.on.includes(kindOf(target.scope))) return onMap.podCommand?.(where) ?? onMap.command(where);
-    throw new UsageError(`${fault.label} needs ${acceptedBy(fault)}.`);
+    if (!onMap.on.includes(kindOf(target.scope))) throw new UsageError(`${fault.label} needs ${acceptedBy(fault)}.`);
+    const reason = onMap.pointlessOnPods?.(target.scope, scene);
+    if (reason !== undefined) throw new UsageError(reason);
+    return onMap.podCommand?.(where) ?? onMap.command(where);
   }
   const host = target.kind === 'link' ? undefined : scene.hosts.get(target.host);
   const reason = host === undefined ? undefined : onMap.pointless?.(host);

@@ -19,7 +19,7 @@ export const oneWayFault: Fault<Links> = {
     return { ...parseLinks(words, scene), oneWay: true };
   },
   targets: linkTargets,
-  describe: (links) => `traffic is blocked ${showLinks(links)}`,
+  describe: (links, _, verb) => `traffic ${verb('be', 'is')} blocked ${showLinks(links)}`,
   follows: () => ['The other direction still works, so requests arrive but responses are lost.'],
   outage: (links, scene) => ({ stopped: [], cuts: directionsOf(links, scene) }),
   inject: (world, links) =>

@@ -8,7 +8,7 @@ const onPods: Behaviour<Scoped> = {
   usage: `partition ${SCOPE_USAGE}`,
   parse: (words, scene) => ({ scope: parseTraffic(words, scene) }),
   targets: () => [],
-  describe: ({ scope }) => `${trafficName(scope)} is cut off`,
+  describe: ({ scope }, _, verb) => `${trafficName(scope)} ${verb('be', 'is')} cut off`,
   follows: ({ scope }) => ['The Pods keep running. Connections stall and then time out.', reachOf(scope)],
   inject: (world, { scope }, id) =>
     disturbPods(world, id, scope, { loss: ALL_PACKETS }, `${trafficName(scope)} is no longer cut off`),
@@ -33,7 +33,7 @@ export const partitionFault: Fault<Links> = {
     return parseLinks(words, scene);
   },
   targets: linkTargets,
-  describe: (links) => `traffic is blocked ${showLinks(links)}`,
+  describe: (links, _, verb) => `traffic ${verb('be', 'is')} blocked ${showLinks(links)}`,
   follows: () => ['All machines keep running. Connections stall and then time out.'],
   outage: (links, scene) => ({ stopped: [], cuts: directionsOf(links, scene) }),
   inject: (world, links) =>

@@ -5,34 +5,46 @@ import {
   onlyWord,
   poweredHost,
   processNamed,
-  UsageError,
   type Behaviour,
   type Fault,
 } from './fault.ts';
-import type { Process } from '../kernel/world.ts';
-import { containersOf, followContainers, parseRunning, type Containers } from './containers.ts';
+import type { Host, Process, World } from '../kernel/world.ts';
+import { followContainers, parseRunning, type Containers } from './containers.ts';
 import { podsName, TARGET_USAGE } from './pod-target.ts';
 
 const NO_RESPONSE = 'It stops responding but keeps its connections open, so peers only see timeouts.';
+const STOPPED = 'is no longer paused: it was stopped';
+
+/** The faults that keep each target paused. Pauses overlap, because refusing a second one would reveal a hidden first one. */
+const holders = new WeakMap<Process | Host, Set<string>>();
+
+function hold(world: World, target: Process | Host, fault: string): void {
+  // A power cut ends a machine's pauses without releasing them.
+  const earlier = target.paused ? holders.get(target) : undefined;
+  holders.set(target, new Set(earlier).add(fault));
+  setPaused(world, target, true);
+}
+
+function release(world: World, target: Process | Host, fault: string): void {
+  holders.get(target)?.delete(fault);
+  if (holders.get(target)?.size === 0) setPaused(world, target, false);
+}
+
+const healedText = (name: string, targets: readonly (Process | Host)[]): string =>
+  targets.some(({ paused }) => paused) ? `another fault still pauses ${name}` : `${name} is running again`;
 
 const onPods: Behaviour<Containers> = {
   usage: `pause <target>   ${TARGET_USAGE}`,
-  parse(words, scene) {
-    const containers = parseRunning(words, scene);
-    const { target } = containers.scope;
-    if (containersOf(scene, target).some(({ paused }) => !paused)) return containers;
-    throw new UsageError(`${podsName(target)} is already paused; use: heal pause`);
-  },
+  parse: parseRunning,
   targets: ({ running }) => running,
-  describe: ({ scope }) => `${podsName(scope.target)} is paused`,
+  describe: ({ scope }, _, verb) => `${podsName(scope.target)} ${verb('be', 'is')} paused`,
   follows: () => [NO_RESPONSE],
   outage: ({ running }) => ({ stopped: running, cuts: [] }),
-  inject(world, { scope: { target } }) {
+  inject(world, { scope: { target } }, id) {
     let paused: Process[] = [];
     const stop = followContainers(world, target, (container) => {
-      if (container.paused) return;
       paused = [...paused.filter(({ alive }) => alive), container];
-      setPaused(world, container, true);
+      hold(world, container, id);
     });
     // Restarting a single Pod's container cures it, as it does a real deadlock.
     const isOnePod = target.kind === 'Pod';
@@ -41,8 +53,9 @@ const onPods: Behaviour<Containers> = {
     return {
       heal() {
         stop();
-        for (const container of paused) if (container.alive) setPaused(world, container, false);
-        return `${podsName(target)} ${isOver() ? 'is no longer paused: it was stopped' : 'is running again'}`;
+        const living = paused.filter(({ alive }) => alive);
+        for (const container of living) release(world, container, id);
+        return isOver() ? `${podsName(target)} ${STOPPED}` : healedText(podsName(target), living);
       },
       isOver,
     };
@@ -67,24 +80,23 @@ export const pauseFault: Fault<{ readonly target: string }> = {
   parse(words, scene) {
     const word = onlyWord(words, pauseFault);
     const target = word.includes('/') ? processNamed(scene, word) : poweredHost(scene, word);
-    if (target.paused) throw new UsageError(`${calledIn(scene, word)} is already paused; use: heal pause`);
     return { target: 'id' in target ? target.id : target.name };
   },
   targets: ({ target }) => [target],
-  describe: ({ target }, scene) => `${calledIn(scene, target)} is paused`,
+  describe: ({ target }, scene, verb) => `${calledIn(scene, target)} ${verb('be', 'is')} paused`,
   follows: () => [NO_RESPONSE],
   outage: ({ target }) => ({ stopped: [target], cuts: [] }),
-  inject(world, { target }) {
+  inject(world, { target }, id) {
     const paused = target.includes('/') ? processNamed(world, target) : hostNamed(world, target);
     const name = calledIn(world, target);
-    setPaused(world, paused, true);
+    hold(world, paused, id);
     // The successor of a process that was killed was never paused, nor is a machine that lost its power.
     const isOver = (): boolean => !paused.paused || ('alive' in paused && !paused.alive);
     return {
       heal(healed) {
-        if (isOver()) return `${name} is no longer paused: it was stopped`;
-        setPaused(healed, paused, false);
-        return `${name} is running again`;
+        if (isOver()) return `${name} ${STOPPED}`;
+        release(healed, paused, id);
+        return healedText(name, [paused]);
       },
       isOver,
     };

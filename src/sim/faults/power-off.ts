@@ -17,7 +17,7 @@ export const powerOffFault: Fault<{ readonly host: string }> = {
   },
   parse: (words, scene) => ({ host: poweredHost(scene, onlyWord(words, powerOffFault)).name }),
   targets: ({ host }) => [host],
-  describe: ({ host }) => `${host} is powered off`,
+  describe: ({ host }, _, verb) => `${host} ${verb('be', 'is')} powered off`,
   follows: () => ['Memory and unsynced writes are lost. Other machines only see timeouts.'],
   outage: ({ host }) => ({ stopped: [host], cuts: [] }),
   inject(world, { host }) {

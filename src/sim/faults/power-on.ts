@@ -14,7 +14,7 @@ export const powerOnFault: Fault<{ readonly host: string }> = {
     return { host: host.name };
   },
   targets: ({ host }) => [host],
-  describe: ({ host }) => `${host} is powered on`,
+  describe: ({ host }, _, verb) => `${host} ${verb('be', 'is')} powered on`,
   inject(world, { host }) {
     powerOn(world, hostNamed(world, host));
     return undefined;

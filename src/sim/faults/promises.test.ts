@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MILLISECOND, SECOND, type Program } from '../env.ts';
 import { createSim, type Sim } from '../testing.ts';
 import type { TraceEvent } from '../trace.ts';
+import { FUTURE, PRESENT } from './fault.ts';
 import { commandOn, offeredFaults, parseFault, UsageError, type Target } from './index.ts';
 
 /** Every fault that the map offers, on every kind of target: the run must do what the preview promises. */
@@ -194,7 +195,8 @@ describe.each(offeredFaults.map((fault) => [fault.label, fault] as const))('%s',
     }
     const command = commandOn(fault, target, sim.world);
     const { args } = parseFault(command, sim.world);
-    const text = fault.describe(args, sim.world);
+    const text = fault.describe(args, sim.world, PRESENT);
+    expect(fault.describe(args, sim.world, FUTURE)).toMatch(/ will (?!.*\b(?:is|are)\b)/);
     const [befallen = ''] = fault.targets(args);
     const host = befallen.replace(/\/.*/, '');
     const processes = (MACHINES[host] ?? []).map((one) => `${host}/${one}`);

@@ -27,7 +27,7 @@ export const slowDiskFault: Fault<SlowDisk> = {
     return { host: hostNamed(scene, name).name, delay: parseMicros(delay, 'the delay') };
   },
   targets: ({ host }) => [host],
-  describe: ({ host, delay }) => `each fsync on ${host} takes ${showMicros(delay)} longer`,
+  describe: ({ host, delay }, _, verb) => `each fsync on ${host} ${verb('take', 'takes')} ${showMicros(delay)} longer`,
   follows: () => ['etcd confirms a write only after its fsync.'],
   inject(world, { host, delay }) {
     const { disk } = hostNamed(world, host);

@@ -31,7 +31,7 @@ const onPods: Behaviour<Containers & { readonly times: number }> = {
     return { times: parseFactor(factor), ...parseContainers(words.toSpliced(words.lastIndexOf(factor), 1), scene) };
   },
   targets: ({ running }) => running,
-  describe: ({ scope, times }) => `${podsName(scope.target)} is ${times} times slower`,
+  describe: ({ scope, times }, _, verb) => `${podsName(scope.target)} ${verb('be', 'is')} ${times} times slower`,
   follows: ({ times }) => [`Each request needs ${times} times as much CPU time, so requests queue up.`],
   inject(world, { scope, times }) {
     const slowed: [Host, Slowdown][] = [];
@@ -76,7 +76,7 @@ export const slowFault: Fault<Slow> = {
     return { host, process: slash < 0 ? undefined : target.slice(slash + 1), times: parseFactor(factor) };
   },
   targets: (args) => [idOf(args)],
-  describe: (args, scene) => `${calledIn(scene, idOf(args))} is ${args.times} times slower`,
+  describe: (args, scene, verb) => `${calledIn(scene, idOf(args))} ${verb('be', 'is')} ${args.times} times slower`,
   follows: () => ['Requests queue up and are handled in order.'],
   inject(world, args) {
     const { host, process, times } = args;

@@ -23,7 +23,7 @@ export const tornWriteFault: Fault<{ readonly host: string }> = {
     return { host: host.name };
   },
   targets: ({ host }) => [host],
-  describe: ({ host }) => `${host} loses power in the middle of etcd's next write`,
+  describe: ({ host }, _, verb) => `${host} ${verb('lose', 'loses')} power in the middle of etcd's next write`,
   follows: () => ["etcd's log then ends with half a record."],
   outage: ({ host }) => ({ stopped: [host], cuts: [] }),
   inject(world, { host }) {

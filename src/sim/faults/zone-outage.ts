@@ -29,7 +29,7 @@ export const zoneOutageFault: Fault<ZoneOutage> = {
     throw new UsageError(`no machine is powered on in "${zone}"; zones: ${[...zones].join(', ')}`);
   },
   targets: ({ hosts }) => hosts,
-  describe: ({ zone }) => `zone ${zone} has no power`,
+  describe: ({ zone }, _, verb) => `zone ${zone} ${verb('have', 'has')} no power`,
   follows: ({ hosts }) => [`These machines stop: ${hosts.join(', ')}.`],
   outage: ({ hosts }) => ({ stopped: hosts, cuts: [] }),
   inject(world, { zone, hosts }) {

@@ -1,6 +1,7 @@
 import { stableStringify } from '../../lib/json.ts';
 import { compareNumbers } from '../../lib/order.ts';
 import type { Micros } from '../env.ts';
+import { PRESENT } from '../faults/fault.ts';
 import {
   describeFault,
   healTargets,
@@ -127,7 +128,7 @@ function inject(
 ): void {
   const { name, verb } = fault;
   const targets = fault.targets(args);
-  const text = fault.describe(args, world);
+  const text = fault.describe(args, world, PRESENT);
   const outage = fault.outage?.(args, world);
   world.cause = newCause(world, {
     by: 'fault',

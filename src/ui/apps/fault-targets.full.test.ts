@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { aimAt } from '../../explain/faults/aim.ts';
+import { newsAt } from '../../explain/faults/fault-news.ts';
 import { podSpec, Watched, workload } from '../../explain/headline/watched.testing.ts';
 import { must } from '../../lib/assert.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -82,6 +83,47 @@ it('previews how far a fault reaches', () => {
   expect(title).toBe('Return errors: Service api');
   expect(lines.join(' ')).toMatch(/requests to 2 Pods.*TLS.*probes aren't affected/);
   expect(preview('partition', call().target).lines.join(' ')).toContain('the calls from 1 Pod');
+});
+
+it('words a preview as what will happen', () => {
+  expect(preview('pause', API_ROW).lines[0]).toBe('api will be paused.');
+  expect(preview('http-error', API_SERVICE).lines[0]).toBe('Service api will return 503 for 30% of plain HTTP requests.');
+});
+
+it("promises no errors from a server that doesn't speak HTTP", async () => {
+  await run.type('kubectl run cache --image=redis --expose --port=6379', 'kubectl wait pod cache --for=condition=Ready');
+  const cache = { kind: 'object', key: '/registry/services/specs/default/cache' } as const;
+  expect(drop('http-error', cache)).toMatch(/^Nothing would change, because Redis doesn't speak HTTP/);
+  await run.type('fault http-error 503 svc/cache', 'sleep 1');
+  expect(run.model.history.faults.items.at(-1)?.text).toMatch(/^Service cache returns no errors/);
+  await run.type('kubectl delete pod,service cache');
+});
+
+it.each(['pause deploy/api', 'memory-leak 10Mi/s deploy/api'])('offers the same faults while a mystery hides %s', async (fault) => {
+  const offers = () =>
+    [API_ROW, API_SERVICE, apiPod()].flatMap((target) =>
+      FAULTS.map(({ name }) => [drop(name, target), preview(name, target).lines[0]]),
+    );
+  await run.type('fault mystery 1 latency 1ms svc/web or latency 2ms svc/web', 'sleep 1');
+  const before = offers();
+  await run.type('fault heal all', `fault mystery 1 ${fault} or ${fault} -n default`, 'sleep 6');
+  expect(offers()).toEqual(before);
+});
+
+it("keeps a mystery's pause when the user's own is healed, and doesn't tell", async () => {
+  const { world, history } = run.model;
+  const [container] = must(world.sandboxes.get(apiPod().uid)).containers.values();
+  const process = `worker-1/${container?.id}`;
+  await run.type('fault mystery 1 pause deploy/api or pause svc/api');
+  for (const target of ['deploy/api', process]) {
+    await run.type(`fault pause ${target}`, 'fault heal pause', 'sleep 1');
+    expect(world.processes.get(process)?.state).toBe('paused');
+    expect(newsAt(history, world, history.faults.items.at(-1)?.until ?? 0, true)).toBe('The fault was healed.');
+  }
+  await run.type('fault pause deploy/api', 'fault heal mystery', 'sleep 1');
+  expect(world.processes.get(process)?.state).toBe('paused');
+  await run.type('fault heal pause', 'sleep 5');
+  expect(world.processes.get(process)?.state).toBe('running');
 });
 
 it('marks the victim and the hop, and nothing that the fault spares', async () => {

@@ -4,7 +4,6 @@ import { FAULTS } from '../selectors/fault-kinds.ts';
 import { applyFault, affects } from '../palette/fault-drag.ts';
 import { useRun } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
-import { useGuide } from '../stores/guide.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { closeInspector } from '../widgets/panes/close-inspector.tsx';
 import css from './actions.module.css';
@@ -19,8 +18,6 @@ export function FaultActions({
 }): ReactNode {
   const run = useRun();
   useTick('machines', 'faults', 'pods');
-  // A paused Pod can't be paused again, so the list would give a mystery away.
-  if (useGuide((guide) => guide.hasMystery === true)) return null;
   const possible = FAULTS.filter((fault) => affects(run, fault, target));
   const common = possible.filter((fault) => fault.common);
   // Applications accept many faults, and a phone's sheet has room for one line of buttons.

@@ -121,9 +121,10 @@ function Card({ text, style, isRefused = false }: CardProps): ReactNode {
   const invites = useInvites();
   const lines = text.lines.slice(0, useVeil() === undefined && !invites ? undefined : 1);
   const isArmed = useView((view) => view.armed !== undefined);
-  // The lines are in the present tense, so without the picture they would sound like news.
+  const [first, ...predictions] = lines;
+  // The predictions are in the present tense, so without an introduction they would sound like news.
   const speak = useEffectEvent((title: string) => {
-    const forecast = lines.length > 1 ? ` If you do, expect this: ${lines.slice(1).join(' ')}` : '';
+    const forecast = predictions.length > 0 ? ` If you do, expect this: ${predictions.join(' ')}` : '';
     announce(
       isRefused
         ? `${title}. ${lines.join(' ')}`
@@ -134,7 +135,9 @@ function Card({ text, style, isRefused = false }: CardProps): ReactNode {
   return (
     <section className={css.consequence} style={style} aria-label="preview, not applied yet">
       <h3>{text.title}</h3>
-      {lines.map((line) => (
+      <p>{first}</p>
+      {predictions.length > 0 && <h4>What to expect</h4>}
+      {predictions.map((line) => (
         <p key={line}>{line}</p>
       ))}
     </section>
