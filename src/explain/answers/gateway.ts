@@ -20,10 +20,9 @@ function answerOfGateway(world: World, gateway: Gateway): Answer {
   const { addresses = [], listeners = [] } = gateway.status ?? {};
   const classes = storedUnder(world, GATEWAY_CLASSES).map(({ key }) => key.slice(GATEWAY_CLASSES.length));
   const service = serviceOfGateway(world, gateway);
-  const nodePort = service && readAs('services', service).spec?.ports?.[0]?.nodePort;
   const details = [
     ...(classes.includes(gateway.spec.gatewayClassName) ? [] : [hintOnClasses(world, classes)]),
-    ...(service !== undefined && addresses.length === 0 ? [whyPending(world, nodePort)] : []),
+    ...(service !== undefined && addresses.length === 0 ? [whyPending(world, readAs('services', service))] : []),
     ...listeners.map(({ name, attachedRoutes }) => `Listener ${name} has ${counted(attachedRoutes, 'route')}.`),
   ];
   const trouble = troubleOfGateway(world, gateway);
@@ -35,7 +34,11 @@ function answerOfGateway(world: World, gateway: Gateway): Answer {
       says: `Requests go to its controller's Pods, but ${dead.says}`,
       details: [dead.why, ...details],
     };
-  return { bad: false, says: `It accepts requests at ${addresses.map(({ value }) => value).join(', ')}.`, details };
+  const where = addresses.map(({ value }) => value).join(', ');
+  // A status outlives the controller that wrote it.
+  if (service === undefined)
+    return { bad: false, says: `Its controller last reported it as working${where && ` at ${where}`}.`, details };
+  return { bad: false, says: `It accepts requests at ${where}.`, details };
 }
 
 function hintOnClasses(world: World, classes: readonly string[]): string {
@@ -50,9 +53,13 @@ export function answerOfRoute(world: World, route: HTTPRoute): Answer {
   const { troubles } = stateOfRoute(world, route);
   const empty = rules
     .flatMap(sharesOf)
-    .filter((backend) => backend.percent > 0 && world.objects.has(serviceKey(route, backend)))
-    .filter((backend) => readyEndpoints(world, serviceKey(route, backend)) === 0)
-    .map(({ name }) => `Service ${name} has no ready endpoints.`);
+    .filter(({ percent }) => percent > 0)
+    .flatMap((backend) => {
+      const key = serviceKey(route, backend);
+      // A controller that is running reports a missing Service itself.
+      if (!world.objects.has(key)) return troubles.length > 0 ? [] : `Service ${backend.name} does not exist.`;
+      return readyEndpoints(world, key) === 0 ? `Service ${backend.name} has no ready endpoints.` : [];
+    });
   const isIdle = rules.some((rule) => targetText(rule) === 'no backend');
   const isBehind = route.status?.parents?.some(({ conditions }) =>
     conditions.some(({ observedGeneration = Infinity }) => observedGeneration < (route.metadata.generation ?? 0)),

@@ -1,7 +1,9 @@
 import { refusalOf } from '../../observe/diagnosis/connection.ts';
 import { addressOf } from '../../observe/model/trips.ts';
-import { formatSelector, setSelector } from '../../api/selector.ts';
+import { formatSelector, includesLabels, setSelector } from '../../api/selector.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
+import { sortedStrings } from '../../lib/order.ts';
+import { applicationOf, hasEnded } from '../../observe/notices/pods.ts';
 import type { History } from '../../observe/model/history.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
@@ -20,12 +22,16 @@ export function answerOfService(world: World, history: History, stored: StoredOb
   const { spec, status } = service;
   if (spec?.type === 'ExternalName') return { bad: false, says: `It is a DNS alias for ${spec.externalName ?? ''}.` };
   const pending = spec?.type === 'LoadBalancer' && (status?.loadBalancer?.ingress ?? []).length === 0;
-  const details = [...addressesOf(service), ...(pending ? [whyPending(world, spec.ports?.[0]?.nodePort)] : [])];
+  const details = [...addressesOf(service), ...(pending ? [whyPending(world, service)] : [])];
   const selector = selectorText(service);
   const { namespace = '', name } = partsOfKey(stored.key);
   const reason = diagnoseService({ world, history }, { namespace, name });
+  const workloads = selectedWorkloads(service, podsIn(world, namespace));
+  const shared = workloads.length > 1 ? `, which matches the Pods of ${listed(workloads)}` : '';
   const chosen =
-    selector === '' ? 'It has no selector, so no controller manages its endpoints.' : `Its selector is ${selector}.`;
+    selector === ''
+      ? 'It has no selector, so no controller manages its endpoints.'
+      : `Its selector is ${selector}${shared}.`;
   if (reason.kind === 'ready') {
     const ready = reason.endpoints;
     const dead = deadAmong(world, ready);
@@ -67,8 +73,21 @@ export function lackOf({ kind, port }: ServiceReason, tense?: 'past'): string {
   return `${tense ? 'had' : 'has'} no ${kind === 'no-port' ? `port ${port?.number ?? port?.name ?? ''}` : 'ready endpoints'}`;
 }
 
+/** Like `lackOf`, but it names the Pods if they are the reason. */
+export function outageText(reason: ServiceReason): string {
+  return reason.kind === 'no-match' || reason.kind === 'none-ready' ? 'has no Ready Pods' : lackOf(reason);
+}
+
 export function selectorText({ spec }: Partial<Service>): string {
   return formatSelector(setSelector(spec?.selector ?? {}));
+}
+
+/** The names of the workloads, and of the Pods without one, that a Service's selector matches. */
+export function selectedWorkloads({ spec }: Partial<Service>, pods: readonly Partial<Pod>[]): string[] {
+  const { selector = {} } = spec ?? {};
+  if (Object.keys(selector).length === 0) return [];
+  const selected = pods.filter((pod) => !hasEnded(pod) && includesLabels(selector, pod.metadata?.labels));
+  return sortedStrings([...new Set(selected.map(applicationOf))]);
 }
 
 function addressesOf({ metadata, spec, status }: Partial<Service>): string[] {
@@ -113,11 +132,15 @@ function deadAmong(world: World, ready: readonly ReadyEndpoint[]): { says: strin
 }
 
 /** Without a cloud, nobody gives load balancers an address, as on bare metal. */
-export function whyPending(world: World, port = 0): string {
+export function whyPending(world: World, { spec }: Partial<Service>): string {
+  const { loadBalancerClass, ports: [{ nodePort: port = 0 } = {}] = [] } = spec ?? {};
+  if (loadBalancerClass !== undefined)
+    return `It has no external IP. Only a controller for its loadBalancerClass ${loadBalancerClass} can assign one.`;
   const hint = pendingAddressHint(world);
   if (hint !== undefined) return `It has no external IP. ${hint}`;
-  const hasCloud = [...world.processes.values()].some(({ program }) => program === 'cloud-controller-manager');
-  if (hasCloud) return 'It is waiting for the cloud to assign an external IP.';
+  const managers = [...world.processes.values()].filter(({ program }) => program === 'cloud-controller-manager');
+  if (managers.some(({ state }) => state === 'running')) return 'It is waiting for the cloud to assign an external IP.';
+  if (managers.length > 0) return 'Its external IP stays pending because no cloud controller manager is running.';
   const way = port === 0 ? '' : ` You can reach it at port ${port} on any node.`;
   return `Its external IP stays pending because this cluster has no cloud provider.${way}`;
 }

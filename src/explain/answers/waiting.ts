@@ -1,4 +1,4 @@
-import { counted } from '../../observe/selectors/words.ts';
+import { counted, listed } from '../../observe/selectors/words.ts';
 import { formatTaint, TAINT_CONTROL_PLANE, untoleratedTaint } from '../../api/taints.ts';
 import type { Node, Pod, Taint } from '../../api/types.gen.ts';
 import type { SchedulerVerdict } from '../../sim/trace.ts';
@@ -27,13 +27,14 @@ export function answerOfWaitingPod(
   const last = history.schedules.get(pod.metadata?.uid ?? '')?.at(-1);
   const other = otherScheduler(pod.spec);
   if (last === undefined && other !== undefined)
-    return { bad: false, says: `It is waiting for the scheduler ${other}. The default scheduler ignores it.` };
+    return {
+      bad: false,
+      says: `It is waiting for the scheduler ${other}, if there is one. The default scheduler ignores it.`,
+    };
   if (last === undefined || last.node !== undefined) {
-    const claims = unboundClaims(world, pod);
+    const claims = claimProblems(world, pod);
     const says =
-      claims.length === 0
-        ? 'It is waiting to be scheduled.'
-        : `It is waiting for its volume: claim ${claims.join(', ')} is not bound yet.`;
+      claims.length === 0 ? 'It is waiting to be scheduled.' : `It is waiting for its volume: ${listed(claims)}.`;
     return { bad: late.length > 0, says, missing: late };
   }
   const misfits = filterFailuresOf(world, pod, last.verdicts);
@@ -63,11 +64,11 @@ export function answerOfWaitingPods(world: World, history: History): Answer {
 }
 
 /** The scheduler binds a pod only after its volumes exist. */
-function unboundClaims({ objects }: World, pod: Partial<Pod>): string[] {
+function claimProblems({ objects }: World, pod: Partial<Pod>): string[] {
   return claimsOf(pod).flatMap((claim) => {
     const stored = objects.get(`${PREFIX.persistentvolumeclaims}${pod.metadata?.namespace ?? ''}/${claim}`);
-    const phase = stored === undefined ? undefined : readAs('persistentvolumeclaims', stored).status?.phase;
-    return phase === 'Bound' ? [] : [claim];
+    if (stored === undefined) return `claim ${claim} does not exist`;
+    return readAs('persistentvolumeclaims', stored).status?.phase === 'Bound' ? [] : `claim ${claim} is not bound yet`;
   });
 }
 

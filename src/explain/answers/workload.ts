@@ -76,6 +76,7 @@ function answerOfPods(world: World, history: History, stored: StoredObject, epoc
 }
 
 function allReadyText(desired: number, perNode: boolean): string {
+  if (perNode && desired === 0) return 'No node is eligible for it, so it has no Pods.';
   if (perNode) return `Its Pods are Ready on all ${desired} eligible nodes.`;
   if (desired > 1) return `All ${desired} desired Pods are Ready.`;
   return desired === 1 ? 'Its Pod is Ready.' : 'It is scaled to 0 replicas.';

@@ -6,7 +6,9 @@ export interface Clue {
   readonly says: string;
   /** The steps that led to the fact, if it explains the failure. */
   readonly causes?: readonly Step[] | undefined;
+  /** It only quotes a log, which may not say what is wrong. */
+  readonly isLog?: true;
 }
 
 export const quotedLog = (who: string, lines: readonly string[]): Clue[] =>
-  lines.length === 0 ? [] : [{ says: [`${who} logged:`, ...lines].join('\n') }];
+  lines.length === 0 ? [] : [{ says: [`${who} logged:`, ...lines].join('\n'), isLog: true }];

@@ -12,7 +12,8 @@ import type { Clue } from './clue.ts';
 const MAX_FILES = 2;
 /** A denial this long before an exit may have led to it. */
 const BEFORE_EXIT = 2 * SECOND;
-const MISSING = /no such file|not found|cannot find|can't open|ENOENT|does not exist/i;
+/** nginx calls a directory forbidden when its index page is missing. */
+const MISSING = /no such file|not found|cannot find|can't open|ENOENT|does not exist|directory index of/i;
 
 export interface FileScene {
   readonly pod: Partial<Pod>;
@@ -123,12 +124,19 @@ function missingTexts(facts: Facts, scene: FileScene): string[] {
   return [...new Set(paths)].flatMap((path) => {
     const mount = mountOf(scene, path);
     if (mount === undefined || mount.name.startsWith('kube-api-access-')) return [];
-    const { configMap, secret } = mount.volume;
-    const key = `${scene.pod.metadata?.namespace ?? ''}/${configMap?.name ?? secret?.secretName ?? ''}`;
-    const { data = {} } = objectAt(facts, configMap ? 'configmaps' : 'secrets', key, facts.world.now) ?? {};
-    const names = (configMap ?? secret)?.items?.map((item) => item.path) ?? Object.keys(data);
-    const contents =
-      names.length > 0 && !mount.subPath ? `contains only ${listed(names)}` : 'hides whatever the image has there';
-    return `${path} would be in ${mountText(mount)}, which ${contents}.`;
+    const isWhole = path === mount.mountPath.replace(/\/$/, '');
+    const place = isWhole ? 'The files there come from' : `${path} would be in`;
+    return `${place} ${mountText(mount)}, which ${contentsText(facts, scene.pod, mount)}.`;
   });
+}
+
+function contentsText(facts: Facts, { metadata, spec }: Partial<Pod>, { volume, subPath }: Mount): string {
+  const { configMap, secret, hostPath, emptyDir } = volume;
+  if (hostPath) return `has only the files at that path on ${spec?.nodeName ?? ''}, the Pod's own node`;
+  const hides = 'hides whatever the image has there';
+  if (emptyDir) return `starts out empty and ${hides}`;
+  const key = `${metadata?.namespace ?? ''}/${configMap?.name ?? secret?.secretName ?? ''}`;
+  const { data = {} } = objectAt(facts, configMap ? 'configmaps' : 'secrets', key, facts.world.now) ?? {};
+  const names = (configMap ?? secret)?.items?.map((item) => item.path) ?? Object.keys(data);
+  return names.length > 0 && !subPath ? `contains only ${listed(names)}` : hides;
 }

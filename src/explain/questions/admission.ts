@@ -1,5 +1,5 @@
 // The verdicts of webhooks and policies about a command, an object, or the pods of a workload.
-import { diagnoseService } from '../../observe/diagnosis/service.ts';
+import { diagnoseService, webhookOutage } from '../../observe/diagnosis/service.ts';
 import { causesOfService } from '../causes/service.ts';
 import { includesLabels } from '../../api/selector.ts';
 import { configurationKeyOf } from '../../observe/notices/webhook-fails.ts';
@@ -12,7 +12,7 @@ import { instant } from '../../observe/selectors/time-text.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import { isRejection, admissionSourceText, operationText } from '../admission-text.ts';
 import { answerOf } from '../answers/index.ts';
-import { readyEndpoints } from '../answers/service.ts';
+import { outageText } from '../answers/service.ts';
 import { podsIn } from '../answers/users.ts';
 import { controllerOf, type Subject } from '../subject.ts';
 import type { Step } from '../why.ts';
@@ -142,7 +142,8 @@ function reasonsOf(facts: Facts, record: Admission): string[] {
   if (standIn === true || isStandIn)
     return ['Its Pod is a stand-in: Kubarium does not run the real program, so this webhook will never respond.'];
   const error = `Error: ${text.replace(/^Post "[^"]*": /, '')}`;
-  if (service === undefined || target === undefined || readyEndpoints(world, key) > 0) return [error];
+  const outage = webhookOutage(facts, record);
+  if (outage === undefined) return [error];
   const isOwn =
     request.namespace === namespace &&
     [PREFIX.deployments, PREFIX.statefulsets, PREFIX.daemonsets]
@@ -154,15 +155,13 @@ function reasonsOf(facts: Facts, record: Admission): string[] {
           podTestOf(facts, workload.key)(record),
       );
   const deadlock = "The webhook is blocking its own Pods, so it can't recover until you change its configuration.";
-  return [`Its Service ${service} has no Ready Pods.`, ...(isOwn ? [deadlock] : []), error];
+  return [`Its Service ${service} ${outageText(outage)}.`, ...(isOwn ? [deadlock] : []), error];
 }
 
-/** The steps that left the webhook's Service without a pod. */
-function outageOf(facts: Facts, { verdict, service = '', at }: Admission): Step[] {
-  const key = PREFIX.services + service;
-  const [namespace = '', name = ''] = service.split('/');
-  const isEmpty = facts.world.objects.has(key) && readyEndpoints(facts.world, key) === 0;
-  return verdict === 'failed' && isEmpty ? causesOfService(facts, diagnoseService(facts, { namespace, name }, at)) : [];
+/** The steps that removed the webhook's Service, or left it without a Pod. */
+function outageOf(facts: Facts, record: Admission): Step[] {
+  const outage = record.verdict === 'failed' ? webhookOutage(facts, record) : undefined;
+  return outage === undefined ? [] : causesOfService(facts, diagnoseService(facts, outage, record.at));
 }
 
 function configurationTexts({ key }: Subject, record: Admission): string[] {

@@ -10,6 +10,7 @@ import { endpointsOf } from '../answers/endpoint.ts';
 import { answerOf } from '../answers/index.ts';
 import { podsIn } from '../answers/users.ts';
 import { causesWith, cluesAbout } from '../clues/index.ts';
+import { warningClues } from '../clues/warnings.ts';
 import { controllerOf, type Subject } from '../subject.ts';
 import { stepsOf, type Step } from '../why.ts';
 import { blamed, blamedForWrite, enderOf } from '../../observe/diagnosis/blame.ts';
@@ -28,7 +29,8 @@ export const state: Question = {
     const { key, uid } = subject;
     const answer = answerOf(world, history, subject, epoch) ?? plainAnswer(facts, subject);
     const causes = answer.causes?.flatMap((cause) => stepsFor(history, cause));
-    const clues = answer.bad ? cluesAbout(facts, subject, answer.missing) : [];
+    const found = answer.bad ? cluesAbout(facts, subject, answer.missing) : [];
+    const clues = found.every(({ isLog }) => isLog) ? [...found, ...warningClues(facts, subject, answer)] : found;
     const trouble =
       answer.bad && causes === undefined ? (causesWith(facts, clues) ?? troubleOf(facts, subject)) : undefined;
     const trail = causes ?? trouble ?? decisionOf(facts, subject);
@@ -57,7 +59,8 @@ export const state: Question = {
 
 function plainAnswer({ history }: Facts, { key = '', uid, target }: Subject): Answer {
   const last = writesOf(history, key, uid).at(-1);
-  if (target.kind === 'machine' || last === undefined) return { bad: false, says: 'It is running.' };
+  if (target.kind === 'machine' || target.kind === 'component') return { bad: false, says: 'It is running.' };
+  if (last === undefined) return { bad: false, says: 'The history has no record of a change to it.' };
   return { bad: false, says: `It hasn't changed since ${instant(last.at)}.` };
 }
 

@@ -1,6 +1,7 @@
 import { includesLabels } from '../../api/selector.ts';
 import type { Endpoint, EndpointSlice, Pod, Service, ServiceBackendPort } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
+import type { AdmissionNote } from '../../sim/trace.ts';
 import { objectAt, objectsAt, type Observed } from '../model/writes.ts';
 import { workloadOwing, type WorkloadName } from './owed-pods.ts';
 
@@ -55,6 +56,13 @@ export function diagnoseService(run: Observed, asked: ServiceName, at = run.worl
 }
 
 export const leadsNowhere = ({ kind }: ServiceReason): boolean => kind !== 'ready' && kind !== 'alias';
+
+/** Undefined: the webhook has a URL instead of a Service, or its Service leads somewhere. */
+export function webhookOutage(run: Observed, { service }: Pick<AdmissionNote, 'service'>): ServiceReason | undefined {
+  const [namespace, name] = service?.split('/') ?? [];
+  const reason = namespace && name ? diagnoseService(run, { namespace, name }) : undefined;
+  return reason && leadsNowhere(reason) ? reason : undefined;
+}
 
 export function readyIn(slices: readonly Partial<EndpointSlice>[]): ReadyEndpoint[] {
   return slices.flatMap(({ metadata, endpoints }) => {

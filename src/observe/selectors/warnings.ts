@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../api/types.gen.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
-import type { World } from '../model/world.ts';
+import type { StoredObject, World } from '../model/world.ts';
+import { storedUnder } from './stored-under.ts';
 
 /**
  * The message of the newest event about an object whose reason and message fit. It names what a component tried in vain, which the
@@ -22,4 +23,16 @@ export function newestEvent(
       newest = { message, at: stored.at };
   }
   return newest?.message;
+}
+
+/** The Warning events about an object, the most recently repeated last. */
+export function warningsAbout(world: World, { kind, metadata }: Partial<KubeObject>): StoredObject[] {
+  // The kubelet uses a Node's name as its UID.
+  const uids = [metadata?.uid, kind === 'Node' ? metadata?.name : undefined].filter(Boolean);
+  return storedUnder(world, PREFIX.events)
+    .filter((stored) => {
+      const { type, involvedObject } = readAs('events', stored);
+      return type === 'Warning' && uids.includes(involvedObject?.uid);
+    })
+    .sort((a, b) => a.at - b.at);
 }

@@ -34,7 +34,8 @@ export const clockSkewFault: Fault<ClockSkew> = {
   targets: ({ host }) => [host],
   describe({ host, skew, drifts }, _, verb) {
     const size = showMicros(skew < 0 ? -skew : skew);
-    if (drifts) return `the clock on ${host} ${skew < 0 ? verb('lose', 'loses') : verb('gain', 'gains')} ${size} per second`;
+    if (drifts)
+      return `the clock on ${host} ${skew < 0 ? verb('lose', 'loses') : verb('gain', 'gains')} ${size} per second`;
     return `the clock on ${host} ${verb('be', 'is')} ${size} ${skew < 0 ? 'slow' : 'fast'}`;
   },
   follows: () => ['Timers are not affected.'],

@@ -36,7 +36,8 @@ export const dnsErrorFault: Fault<DnsError> = {
     return { scope, timesOut: mode === 'timeout' };
   },
   targets: () => [],
-  describe: ({ scope, timesOut }, _, verb) => `${lookupsOf(scope)} ${timesOut ? verb('time out', 'time out') : verb('fail', 'fail')}`,
+  describe: ({ scope, timesOut }, _, verb) =>
+    `${lookupsOf(scope)} ${timesOut ? verb('time out', 'time out') : verb('fail', 'fail')}`,
   follows: ({ timesOut }) => [
     `${timesOut ? 'Queries get no response' : 'Queries get SERVFAIL'}. Open connections and cached addresses keep working.`,
   ],

@@ -25,7 +25,8 @@ export const duplicateFault: Fault<Duplicate> = {
     return { ...parseLinks(words, scene), share: parsePercent(share, 'the share') };
   },
   targets: linkTargets,
-  describe: (args, _, verb) => `${args.share / 10_000}% of the packets ${verb('arrive', 'arrive')} twice ${showLinks(args)}`,
+  describe: (args, _, verb) =>
+    `${args.share / 10_000}% of the packets ${verb('arrive', 'arrive')} twice ${showLinks(args)}`,
   follows: () => ['The receiving machine drops the duplicates.'],
   inject: (world, args) =>
     disturb(world, args, { duplicate: args.share }, (still) =>

@@ -15,7 +15,8 @@ const onPods: Behaviour<Scoped & Loss> = {
     scope: parseTraffic(words, scene),
   }),
   targets: () => [],
-  describe: ({ scope, loss }, _, verb) => `${trafficName(scope)} ${verb('lose', 'loses')} ${loss / 10_000}% of its packets`,
+  describe: ({ scope, loss }, _, verb) =>
+    `${trafficName(scope)} ${verb('lose', 'loses')} ${loss / 10_000}% of its packets`,
   follows: ({ scope }) => ['Lost packets are retransmitted later.', reachOf(scope)],
   inject: (world, { scope, loss }, id) =>
     disturbPods(world, id, scope, { loss }, `${trafficName(scope)} no longer loses packets`),

@@ -39,7 +39,8 @@ export const memoryLeakFault: Fault<MemoryLeak> = {
     return { ...parseContainers(words, scene), amount: count + unit, bytesPerSecond };
   },
   targets: () => [],
-  describe: ({ scope, amount }, _, verb) => `${podsName(scope.target)} ${verb('leak', 'leaks')} ${amount} of memory per second`,
+  describe: ({ scope, amount }, _, verb) =>
+    `${podsName(scope.target)} ${verb('leak', 'leaks')} ${amount} of memory per second`,
   follows: () => ['A restarted container starts leaking again.'],
   inject(world, { scope, bytesPerSecond }) {
     const { cause } = world;

@@ -55,7 +55,8 @@ export const monkeyFault: Fault<Monkey> = {
     };
   },
   targets: () => [],
-  describe: ({ territory, interval }, _, verb) => `the chaos monkey ${verb('strike', 'strikes')} ${nameOf(territory)} every ${showMicros(interval)}`,
+  describe: ({ territory, interval }, _, verb) =>
+    `the chaos monkey ${verb('strike', 'strikes')} ${nameOf(territory)} every ${showMicros(interval)}`,
   inject(world, monkey, id, injector) {
     let round = 0;
     let injected = 0;

@@ -1,13 +1,5 @@
 import { setPaused } from '../kernel/processes.ts';
-import {
-  calledIn,
-  hostNamed,
-  onlyWord,
-  poweredHost,
-  processNamed,
-  type Behaviour,
-  type Fault,
-} from './fault.ts';
+import { calledIn, hostNamed, onlyWord, poweredHost, processNamed, type Behaviour, type Fault } from './fault.ts';
 import type { Host, Process, World } from '../kernel/world.ts';
 import { followContainers, parseRunning, type Containers } from './containers.ts';
 import { podsName, TARGET_USAGE } from './pod-target.ts';

@@ -87,11 +87,16 @@ it('previews how far a fault reaches', () => {
 
 it('words a preview as what will happen', () => {
   expect(preview('pause', API_ROW).lines[0]).toBe('api will be paused.');
-  expect(preview('http-error', API_SERVICE).lines[0]).toBe('Service api will return 503 for 30% of plain HTTP requests.');
+  expect(preview('http-error', API_SERVICE).lines[0]).toBe(
+    'Service api will return 503 for 30% of plain HTTP requests.',
+  );
 });
 
 it("promises no errors from a server that doesn't speak HTTP", async () => {
-  await run.type('kubectl run cache --image=redis --expose --port=6379', 'kubectl wait pod cache --for=condition=Ready');
+  await run.type(
+    'kubectl run cache --image=redis --expose --port=6379',
+    'kubectl wait pod cache --for=condition=Ready',
+  );
   const cache = { kind: 'object', key: '/registry/services/specs/default/cache' } as const;
   expect(drop('http-error', cache)).toMatch(/^Nothing would change, because Redis doesn't speak HTTP/);
   await run.type('fault http-error 503 svc/cache', 'sleep 1');
@@ -99,16 +104,19 @@ it("promises no errors from a server that doesn't speak HTTP", async () => {
   await run.type('kubectl delete pod,service cache');
 });
 
-it.each(['pause deploy/api', 'memory-leak 10Mi/s deploy/api'])('offers the same faults while a mystery hides %s', async (fault) => {
-  const offers = () =>
-    [API_ROW, API_SERVICE, apiPod()].flatMap((target) =>
-      FAULTS.map(({ name }) => [drop(name, target), preview(name, target).lines[0]]),
-    );
-  await run.type('fault mystery 1 latency 1ms svc/web or latency 2ms svc/web', 'sleep 1');
-  const before = offers();
-  await run.type('fault heal all', `fault mystery 1 ${fault} or ${fault} -n default`, 'sleep 6');
-  expect(offers()).toEqual(before);
-});
+it.each(['pause deploy/api', 'memory-leak 10Mi/s deploy/api'])(
+  'offers the same faults while a mystery hides %s',
+  async (fault) => {
+    const offers = () =>
+      [API_ROW, API_SERVICE, apiPod()].flatMap((target) =>
+        FAULTS.map(({ name }) => [drop(name, target), preview(name, target).lines[0]]),
+      );
+    await run.type('fault mystery 1 latency 1ms svc/web or latency 2ms svc/web', 'sleep 1');
+    const before = offers();
+    await run.type('fault heal all', `fault mystery 1 ${fault} or ${fault} -n default`, 'sleep 6');
+    expect(offers()).toEqual(before);
+  },
+);
 
 it("keeps a mystery's pause when the user's own is healed, and doesn't tell", async () => {
   const { world, history } = run.model;
