@@ -143,6 +143,12 @@ export function route(
   }
   const dialled = splitAddress(address);
   const loopback = isLoopback(dialled.ip);
+  const isFromPod = host.podAddresses.has(ip);
+  // A Pod has its own network namespace, so what it sends to itself never meets the node's rules.
+  if (isFromPod && (loopback || dialled.ip === ip)) {
+    const source = loopback ? '127.0.0.1' : ip;
+    return { kind: 'path', path: [host], hops: [], host, ip, port: dialled.port, source, loopback };
+  }
   const packet: NatPacket = {
     source: loopback ? '127.0.0.1' : ip,
     destination: loopback ? '127.0.0.1' : dialled.ip,
@@ -156,7 +162,7 @@ export function route(
   const hops: Hop[] = [];
   let draws = 0;
   const random = (): number => hash32(world.seed, drawName, draws++) >>> 1;
-  let local = !host.podAddresses.has(ip);
+  let local = !isFromPod;
   for (let at = host; path.length <= MAX_HOPS;) {
     const { recent, counters } = at;
     const context: NatContext = {
