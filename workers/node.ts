@@ -1,4 +1,5 @@
 import { kindnet } from '../src/addons/kindnet/kindnet.ts';
+import { kubeNetworkPolicies } from '../src/addons/kube-network-policies/kube-network-policies.ts';
 import { kubeadm } from '../src/addons/kubeadm/kubeadm.ts';
 import { cloudControllerManager } from '../src/control-plane/cloud-controller-manager/cloud-controller-manager.ts';
 import { clusterAutoscaler } from '../src/addons/cluster-autoscaler/cluster-autoscaler.ts';
@@ -22,6 +23,7 @@ serveWorker({
     lateProgram(async () => (await import('../src/addons/dra-example-driver/dra-example-driver.ts')).draExampleDriver),
   ),
   kindnet: withMounts(kindnet),
+  'kube-network-policies': kubeNetworkPolicies,
   'kube-proxy': withMounts(kubeProxy),
   kubeadm,
   kubelet,

@@ -13,6 +13,7 @@ import type { HostSpec, InitProcess } from '../sim/host-spec.ts';
 import { CONTROL_PLANE_LABELS, CONTROL_PLANE_ROLE } from '../kubeadm/configuration.ts';
 import { KUBELET_FLAGS, kubeletFlagsText } from '../kubeadm/kubelet.ts';
 import { manifestText, type StaticPod } from '../kubeadm/static-pods.ts';
+import { POLICY_AGENT, POLICY_AGENT_KUBECONFIG } from './addons/network-policies.ts';
 import { componentsOf, etcdFlags, kubeletConfigOf } from './configuration.ts';
 import { machineList, type ListedMachine } from './machine-list.ts';
 import {
@@ -22,6 +23,7 @@ import {
   etcdMachines,
   hasNetworkAgent,
   LAPTOP_IP,
+  needsPolicyAgent,
   podCidrOf,
   workerMachines,
   zonesOf,
@@ -271,7 +273,8 @@ export function nodeHost(machine: ListedMachine, topology: Topology, flags: read
   const components = machine.role === 'control-plane' ? componentsOf(machine, topology) : [];
   const manifests = Object.fromEntries(components.map((pod) => [manifestPath(pod.component), manifestText(pod)]));
   const files = { ...manifests, ...kubeletFiles(machine, topology, flags) };
-  return { ...machine, init: [sshd, containerd, kubelet], files };
+  const policyAgent = service(POLICY_AGENT, { argv: [`--kubeconfig=${POLICY_AGENT_KUBECONFIG}`] });
+  return { ...machine, init: [sshd, containerd, kubelet, ...(needsPolicyAgent(topology) ? [policyAgent] : [])], files };
 }
 
 /** A service instead of a static pod, for control planes without a kubelet. */

@@ -1,6 +1,7 @@
 import { clusterAutoscaler } from '../addons/cluster-autoscaler/cluster-autoscaler.ts';
 import { coredns } from '../addons/coredns/coredns.ts';
 import { kindnet } from '../addons/kindnet/kindnet.ts';
+import { kubeNetworkPolicies } from '../addons/kube-network-policies/kube-network-policies.ts';
 import { kubeadm } from '../addons/kubeadm/kubeadm.ts';
 import { cloudControllerManager } from '../control-plane/cloud-controller-manager/cloud-controller-manager.ts';
 import { etcdutl } from '../control-plane/etcd/etcdutl/etcdutl.ts';
@@ -47,6 +48,7 @@ export const programs: ProgramTable = {
     lateProgram(async () => (await import('../addons/dra-example-driver/dra-example-driver.ts')).draExampleDriver),
   ),
   kindnet: withMounts(kindnet),
+  'kube-network-policies': kubeNetworkPolicies,
   'kube-proxy': withMounts(kubeProxy),
   kubeadm,
   kubelet,

@@ -17,6 +17,7 @@ import type { Micros } from '../sim/env.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
 import type { Machines } from '../sim/session.ts';
 import { addonManifests } from './addons/index.ts';
+import { POLICY_AGENT, POLICY_AGENT_KUBECONFIG } from './addons/network-policies.ts';
 import { MACHINE_FILES } from '../unix/distribution.ts';
 import { basicConfiguration, clusterConfiguration, configurationOf, kubeletConfigOf } from './configuration.ts';
 import { memberFiles, operatorFiles } from './etcd-pki.ts';
@@ -49,6 +50,7 @@ export function provision(topology: Topology, seed: number, epoch: Micros, more:
       ...(runs(host, 'kubeadm') && addonManifests(topology)),
       ...(['cloud', 'laptop', 'control-plane'].includes(host.role) && !topology.empty && cloudConfig),
       ...(host.role === 'internet' && pairFiles(SITES_PAIR, publicCertificate(siteNames(), epoch))),
+      ...policyAgentFiles(host, pki),
       ...clusterFiles(host),
     },
   }));
@@ -56,6 +58,9 @@ export function provision(topology: Topology, seed: number, epoch: Micros, more:
 }
 
 const runs = ({ init }: HostSpec, name: string): boolean => init.some(({ program }) => program === name);
+
+const policyAgentFiles = (host: HostSpec, pki: ClusterPki): Files =>
+  runs(host, POLICY_AGENT) ? { [POLICY_AGENT_KUBECONFIG]: configOf(pki, client(POLICY_AGENT)) } : {};
 
 /** The first CA that kubeadm makes on the first machine has the key that signed the gateway's certificates, so real clients can connect. */
 function bareFiles(host: HostSpec, topology: Topology, secret: string): Files {
@@ -76,7 +81,7 @@ export function readyMadeFiles(host: HostSpec, topology: Topology, pki: ClusterP
     }
     case 'cloud':
       return {
-        ...(topology.cloud && machineTemplates(topology, ca)),
+        ...(topology.cloud && machineTemplates(topology, pki)),
         [`${KUBERNETES}/csi-controller.conf`]: configOf(pki, client('csi-controller', 'system:masters')),
       };
     case 'laptop':
@@ -137,10 +142,12 @@ function configOf(pki: ClusterPki, holder: Holder, endpoint = Endpoint, pairFile
 }
 
 /** For the cluster's version and those that it can be upgraded to. */
-function machineTemplates(topology: Topology, ca: Authority): Files {
+function machineTemplates(topology: Topology, pki: ClusterPki): Files {
+  const ca = pki.authority();
   const templates = MINOR_VERSIONS.slice(MINOR_VERSIONS.indexOf(topology.version)).map((version) => {
     const host = newMachine({ ...topology, version }, ca, bootstrapToken(ca.secret));
-    return [MACHINE_TEMPLATES + version, JSON.stringify(withDebian(host))] as const;
+    const files = { ...host.files, ...policyAgentFiles(host, pki) };
+    return [MACHINE_TEMPLATES + version, JSON.stringify(withDebian({ ...host, files }))] as const;
   });
   const servers = controlPlaneMachines(topology).map(({ ip }) => `${ip}:${Ports.apiserver}`);
   return { ...Object.fromEntries(templates), [API_SERVERS]: servers.join('\n') };

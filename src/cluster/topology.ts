@@ -174,6 +174,9 @@ export function hasNetworkAgent({ controlPlaneNodes, controlPlanes, workers }: T
   return controlPlaneNodes && controlPlanes + workers <= MOST_NODES_WITH_AGENT;
 }
 
+/** A ready-made cluster without kindnet still enforces NetworkPolicies, with a service on each node. */
+export const needsPolicyAgent = (topology: Topology): boolean => !topology.bare && !hasNetworkAgent(topology);
+
 /** Does not overlap with the networks of machines and Services. */
 const LARGE_POD_CIDR = '10.128.0.0/9';
 

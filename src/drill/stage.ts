@@ -1,6 +1,7 @@
 // Each run begins in the same way: it starts the application and its visitors.
 import { isAnswered } from '../api/visitors.ts';
 import { workerMachines, type Machine } from '../cluster/topology.ts';
+import { diagnoseRequest } from '../observe/diagnosis/request.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { Application, DrillWorkload } from './application/application.ts';
 import { startApplication } from './application/start.ts';
@@ -9,6 +10,7 @@ import { prepareEntrance } from './entries/entrance.ts';
 import { openEntries, type OpenEntries } from './entries/entries.ts';
 import type { DrillEntry } from './entries/entry.ts';
 import { highestRate, visitLines } from './entries/lines.ts';
+import { policyTexts } from './entries/policies.ts';
 import { addFillers, removeFillers } from './fillers.ts';
 import { visitsSentence } from './outcome.ts';
 import { visitSpanOf } from './rules.ts';
@@ -92,9 +94,11 @@ async function warmUp(run: DrillRun, open: OpenEntries): Promise<OpenEntries> {
     await run.finishVisits();
     unsteady = open.entries.flatMap(({ name, url }) => {
       const span = visitSpanOf(run.visits, url, from, from + time);
-      return span.visits.every(isAnswered)
-        ? []
-        : { name, reason: `It was dropping requests before any failure was injected. ${visitsSentence(span)}` };
+      const failed = span.visits.findLast((visit) => !isAnswered(visit));
+      if (failed === undefined) return [];
+      const why = policyTexts(run.model, diagnoseRequest(run.model, failed.cause ?? '')) ?? [];
+      const texts = ['It was dropping requests before any failure was injected.', visitsSentence(span), ...why];
+      return { name, reason: texts.join(' ') };
     });
     if (unsteady.length === 0) return open;
   }

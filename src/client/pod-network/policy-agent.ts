@@ -2,7 +2,7 @@ import type { NriPod } from '../../api/protocols/nri.ts';
 import { Namespaces, NetworkPolicies, Pods } from '../resources.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Informer, Informers } from '../contract.ts';
-import { MILLISECOND, SECOND, type Chain, type ChainChange, type Env } from '../../sim/env.ts';
+import { MILLISECOND, SECOND, type Chain, type ChainChange, type Env, type Tables } from '../../sim/env.ts';
 import { watchSandboxes, withSandboxes } from './local-pods.ts';
 
 type Chains = Readonly<Record<string, Chain>>;
@@ -12,6 +12,10 @@ const LEAST_DELAY = 5 * MILLISECOND;
 /** After this many writes, the agent collects changes for a whole period. */
 const BURST = 5;
 const SYNC_PERIOD = SECOND;
+const POLICY_CHAINS = /^KUBE-(NETWORK-POLICIES|POD-FW-|NWPLCY-)/;
+
+export const policyChainsIn = ({ mangle = {} }: Tables): Chains =>
+  Object.fromEntries(Object.entries(mangle).filter(([name]) => POLICY_CHAINS.test(name)));
 
 /**
  * Enforces NetworkPolicies on the node. Models the agent of kube-network-policies in kindnetd, but with rules of iptables, so that people can

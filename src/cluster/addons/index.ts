@@ -7,6 +7,7 @@ import { endpointOf, type Topology } from '../topology.ts';
 import type { Addon } from './addon.ts';
 import { coreDns } from './coredns.ts';
 import { kindnet } from './kindnet.ts';
+import { networkPolicies } from './network-policies.ts';
 import { storage } from './storage.ts';
 
 export const kubeProxy: Addon = {
@@ -28,9 +29,9 @@ const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, st
 
 /** The manifests that `kubeadm` creates on the first control-plane machine, by path. */
 export function addonManifests(topology: Topology, own = ADDONS): Record<string, string> {
-  const addons = kubeletAccess.objects(topology).length > 0 ? [kubeletAccess, ...own] : own;
+  const permissions = [kubeletAccess, networkPolicies].filter(({ objects }) => objects(topology).length > 0);
   return Object.fromEntries(
-    addons.map(({ name, objects, later }) => [
+    [...permissions, ...own].map(({ name, objects, later }) => [
       `/etc/kubernetes/addons/${name}.yaml`,
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects(topology), later: later?.(topology) }, null, 2),
     ]),

@@ -1,3 +1,4 @@
+import type { Direction } from '../../observe/diagnosis/connection.ts';
 import type { Shortage } from '../../observe/diagnosis/overload.ts';
 
 export interface WorkloadName {
@@ -30,6 +31,8 @@ export type WorkloadFact =
   | { readonly kind: 'early-stop'; readonly container?: string | undefined; readonly hook?: HookProblem | undefined }
   /** A Ready pod refused a visit. */
   | { readonly kind: 'early-ready'; readonly port: number; readonly container?: string | undefined }
+  /** These NetworkPolicies isolate the workload's Pod, and none of them allows the connection. */
+  | { readonly kind: 'policy'; readonly policies: readonly string[]; readonly direction: Direction }
   /** The Service publishes pods that are not Ready. */
   | { readonly kind: 'published' }
   | {

@@ -53,6 +53,8 @@ export function locationOf(
       );
     case 'budget':
       return other('PodDisruptionBudget', finding.budgets[0]) ?? field();
+    case 'policy':
+      return other('NetworkPolicy', finding.policies[0], finding.direction.toLowerCase()) ?? field();
     case 'not-created':
       return other('ResourceQuota', finding.quota?.name, 'hard') ?? field();
     case 'replaced':

@@ -57,6 +57,10 @@ export function findingText(finding: DrillFinding, namesWorkload: boolean): stri
     }
     case 'early-ready':
       return `${pod}s were marked Ready while ${finding.container === undefined ? 'their port was closed' : `container ${finding.container} wasn't listening`}.`;
+    case 'policy': {
+      const kind = finding.policies.length === 1 ? 'NetworkPolicy' : 'NetworkPolicies';
+      return `${kind} ${listed(finding.policies)} blocked connections ${finding.direction === 'Ingress' ? 'to' : 'from'} ${pod}s.`;
+    }
     case 'published':
       return `The Service also routes requests to ${pod}s that are not Ready.`;
     case 'overload':

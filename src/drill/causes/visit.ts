@@ -10,6 +10,7 @@ import type { VisitRecord } from '../../observe/model/history.ts';
 import { addressOf, partsOfAddress, type Trip } from '../../observe/model/trips.ts';
 import { list } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { ownPolicies } from '../entries/policies.ts';
 import { containerAt, eviction, failingProbe, hookProblem, probeKill } from './culprits.ts';
 import type { DrillFinding, WorkloadFact, WorkloadName } from './finding.ts';
 import { findingOfOverload } from './load.ts';
@@ -63,7 +64,7 @@ export function findingOfVisit(run: FailureTrace, visit: VisitRecord, workloads:
 }
 
 function ofConnection(run: FailureTrace, { trip, failure }: { trip: Trip; failure: ConnectionReason }) {
-  if (failure.kind === 'policy') return undefined;
+  if (failure.kind === 'policy') return ofPolicy(run, failure);
   const { ip, port } = partsOfAddress(addressOf(trip));
   const at = trip.failedAt ?? trip.at;
   const service = 'service' in failure ? failure.service?.service : undefined;
@@ -88,6 +89,15 @@ function ofConnection(run: FailureTrace, { trip, failure }: { trip: Trip; failur
   const end = containerEnd(run, podHistory, at - LAG, at + LAG);
   if (end !== undefined) return about(end);
   return state === 'ready' && trip.failed === 'refused' ? about({ kind: 'early-ready', port, container }) : undefined;
+}
+
+function ofPolicy(run: FailureTrace, block: Extract<ConnectionReason, { kind: 'policy' }>): DrillFinding | undefined {
+  const isolated = run.podHistories.findLast(
+    ({ pod }) => `${pod.metadata?.namespace}/${pod.metadata?.name}` === block.pod,
+  );
+  const policies = ownPolicies(block).map(({ metadata }) => metadata?.name ?? '');
+  if (isolated === undefined || policies.length === 0) return undefined;
+  return findingAbout(run, isolated.workload, { kind: 'policy', policies, direction: block.direction });
 }
 
 function selectedBy({ podHistories }: FailureTrace, { metadata, spec }: Partial<Service> = {}): PodHistory[] {

@@ -143,7 +143,7 @@ test('the assumptions name each change and each entry without visits', () => {
       "The drill's own ingress-nginx serves Ingress default/lost.",
       "Gateway infra/shared is replaced with one that uses Kubarium's GatewayClass, without TLS.",
       "Gateway default/own is replaced with one that uses Kubarium's GatewayClass, without TLS.",
-      "NetworkPolicies are not tested, because this cluster allows all traffic.",
+      "NetworkPolicies apply to the application's own calls, but not to the drill's visitors.",
       "Service default/cache:6379 does not speak HTTP, so a TCP connection counts as a success.",
       "Ingress default/moved was skipped. It only redirects.",
       "HTTPRoute default/alone rule 2 was skipped. A plain GET request does not match it.",

@@ -12,7 +12,8 @@ import { DRILL_INGRESS, entranceOf } from './entrance.ts';
 import type { DrillEntry, EntranceNode, EntryPlan, FoundEntry, UnvisitedEntry } from './entry.ts';
 import { tryFirstVisits } from './first-visits.ts';
 import { ingressEntries } from './ingresses.ts';
-import { applyRoutes, routeEntries } from './routes.ts';
+import { visitorExemptions } from './policies.ts';
+import { apply, applyRoutes, routeEntries } from './routes.ts';
 import { podsBehind, serviceEntries, usesBalancer } from './services.ts';
 
 export const MAX_DRILL_ENTRIES = MOST_VISITORS;
@@ -28,7 +29,7 @@ export interface OpenEntries {
 /** Finds the entries of a started application, and visits each of them once. */
 export async function openEntries(run: DrillRun, application: Application): Promise<OpenEntries> {
   const entrance = entranceOf(run);
-  const changes = await allowTraffic(run, application);
+  const changes = await allowTraffic(run, application, entrance);
   const services = stored(run, application, 'Service', 'services');
   const pods = () => objectsAt(run.model, 'pods', '', run.now) as Pod[];
   const podsOf = (plan: EntryPlan): Pod[] =>
@@ -81,14 +82,16 @@ function stored<K extends keyof Parsed>(run: DrillRun, { objects }: Application,
 }
 
 /** Returns the assumptions. */
-async function allowTraffic(run: DrillRun, application: Application): Promise<string[]> {
+async function allowTraffic(run: DrillRun, application: Application, entrance: EntranceNode): Promise<string[]> {
   const services = () => stored(run, application, 'Service', 'services');
   const ingresses = stored(run, application, 'Ingress', 'ingresses');
   const changes = [...services().flatMap(accessToService), ...ingresses.map(accessToIngress)];
   for (const { line } of changes) if (line !== undefined) await run.must(line);
   const assumptions = [...changes.map(({ assumption }) => assumption), ...(await applyRoutes(run, application))];
-  if (application.objects.some(({ kind }) => kind === 'NetworkPolicy'))
-    assumptions.push('NetworkPolicies are not tested, because this cluster allows all traffic.');
+  const policies = stored(run, application, 'NetworkPolicy', 'networkpolicies');
+  await apply(run, 'policies', visitorExemptions(policies, entrance));
+  if (policies.length > 0)
+    assumptions.push("NetworkPolicies apply to the application's own calls, but not to the drill's visitors.");
   if (ingresses.length > 0) await run.must(`kubectl -n ${DRILL_INGRESS} rollout status deployment`);
   await run.until(
     () => services().every((service) => !usesBalancer(service) || service.status?.loadBalancer?.ingress),

@@ -8,6 +8,7 @@ import { SECOND } from '../../sim/env.ts';
 import type { DrillRun } from '../drill-run.ts';
 import type { EntryPlan } from './entry.ts';
 import { lineOfVisit } from './lines.ts';
+import { policyTexts } from './policies.ts';
 
 /** Seconds before each round. Controllers need a moment, and a Ready pod without a probe may still be starting. */
 const PAUSES = [1.5, 1, 1, 1, 2, 4, 8, 16];
@@ -67,7 +68,10 @@ function failureOf({ visits, model }: DrillRun, { url }: RequestSpec, pods: read
     if (!isDeclared) return { reason: text, tryNextUrl: false };
   }
   return {
-    reason: [`A request to ${url} failed.`, ...requestTexts(model.world, diagnosis)].join(' '),
+    reason: [
+      `A request to ${url} failed.`,
+      ...(policyTexts(model, diagnosis) ?? requestTexts(model.world, diagnosis)),
+    ].join(' '),
     tryNextUrl: visit.status === undefined && isOwn(servers.at(-1)),
   };
 }

@@ -32,7 +32,7 @@ export async function applyRoutes(run: DrillRun, { objects }: Application): Prom
   );
 }
 
-async function apply(run: DrillRun, name: string, items: readonly object[]): Promise<void> {
+export async function apply(run: DrillRun, name: string, items: readonly object[]): Promise<void> {
   if (items.length === 0) return;
   await run.save(`drill-${name}.json`, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, null, 2));
   await run.must(`kubectl apply -f drill-${name}.json`);

@@ -1,4 +1,4 @@
-// A drill doesn't enforce NetworkPolicies, because it doesn't know the real clients. These checks find the policies that would block them anyway.
+// A drill's visitors are exempt from NetworkPolicies, and stand-ins make only the calls that a drill file lists. These checks cover the rest.
 import { list, num, record, str, strings } from '../../cli/kubectl/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { SourceObject } from '../application/application.ts';
@@ -21,7 +21,6 @@ import {
 const INGRESS_CONTROLLER = /ingress|gateway|traefik|envoy|haproxy|kong|contour/;
 /** OpenShift's DNS Pods listen on 5353. */
 const DNS_PORTS = [53, 5353];
-const NOT_ENFORCED = "The drill doesn't enforce NetworkPolicies, but a real cluster may.";
 
 export const blockedTraffic = (manifests: Manifests): Risk[] =>
   manifests.workloads.flatMap((workload) => [
@@ -54,7 +53,7 @@ function blockedClients(manifests: Manifests, workload: PodOwner): Risk[] {
       return {
         source,
         path: ['spec', 'ingress'],
-        text: `No rule lets ${blocked} reach port ${port} of ${objectText(workload)}. ${NOT_ENFORCED} Add an ingress rule for the clients of ${objectText(service)}.`,
+        text: `No rule lets ${blocked} reach port ${port} of ${objectText(workload)}. Only the drill's visitors are exempt. Add an ingress rule for the clients of ${objectText(service)}.`,
       };
     }),
   );
@@ -74,7 +73,7 @@ function blockedDns(manifests: Manifests, workload: PodOwner): Risk[] {
     .map((text) => /:\/\/(?:[^@/\s]*@)?([a-z][\w.-]*)(?![^/\s]*@)/.exec(text)?.[1])
     .find((name) => name !== undefined && name !== 'localhost');
   if (host === undefined) return [];
-  const text = `No rule lets ${objectText(workload)} reach DNS, so it can't resolve ${host}. ${NOT_ENFORCED} Add an egress rule for port 53.`;
+  const text = `No rule lets ${objectText(workload)} reach DNS, so it can't resolve ${host}. Add an egress rule for port 53.`;
   return [{ source, path: ['spec', 'egress'], text }];
 }
 

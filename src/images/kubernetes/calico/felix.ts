@@ -8,7 +8,7 @@ import {
   isWithin,
   type CustomObject,
 } from '../../../client/pod-network/calico-ipam.ts';
-import { enforcePolicies } from '../../../client/pod-network/policy-agent.ts';
+import { enforcePolicies, policyChainsIn } from '../../../client/pod-network/policy-agent.ts';
 import { syncRoutes } from '../../../client/pod-network/routes.ts';
 import { NetworkPolicies, Nodes } from '../../../client/resources.ts';
 import { parseCidr } from '../../../lib/ipv4.ts';
@@ -22,7 +22,6 @@ export const ADDRESS_ANNOTATION = 'projectcalico.org/IPv4Address';
 export const FELIX_HEALTH_PORT = 9099;
 const REFRESH_PERIOD = 10 * SECOND;
 const NAT_CHAIN = 'cali-nat-outgoing';
-const POLICY_CHAINS = /^KUBE-(NETWORK-POLICIES|POD-FW-|NWPLCY-)/;
 const TUNNELS = [
   { field: 'ipipMode', protocol: 'IPIP', device: 'tunl0' },
   { field: 'vxlanMode', protocol: 'VXLAN', device: 'vxlan.calico' },
@@ -72,10 +71,7 @@ export function runFelix(task: Task, env: Env, client: Client, ownName: string):
   });
   informers.start();
   informers.whenSynced(keepRefreshing);
-  env.net.save(({ mangle = {} }) => {
-    const inherited = Object.entries(mangle).filter(([name]) => POLICY_CHAINS.test(name));
-    enforcePolicies(env, informers, () => ownName, Object.fromEntries(inherited));
-  });
+  env.net.save((tables) => enforcePolicies(env, informers, () => ownName, policyChainsIn(tables)));
   serveBeside(task, FELIX_HEALTH_PORT, ({ request, respond }) => {
     respond(isSynced() || request.path === '/liveness' ? 200 : 503, '');
   });

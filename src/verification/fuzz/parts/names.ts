@@ -1,5 +1,5 @@
 import { SECOND } from '../../../sim/env.ts';
-import { controlPlaneMachines, hasNetworkAgent, namesOf, workerMachines } from '../../../cluster/topology.ts';
+import { controlPlaneMachines, namesOf, workerMachines } from '../../../cluster/topology.ts';
 import type { Input } from '../../../sim/session.ts';
 import { applied, deployment, oneOf, timesOf, typed } from '../typing.ts';
 import type { Part, PartOfRun } from './part.ts';
@@ -60,11 +60,6 @@ function outagesOf({ topology, session }: PartOfRun, at: number): readonly (read
       { at, kind: 'fault', command: 'pause internet' },
       { at: end, kind: 'fault', command: 'heal pause' },
     ],
-    hasNetworkAgent(topology)
-      ? [
-          ...applied(at, session, 'isolated', isolation),
-          ...typed(end, session, 'kubectl delete networkpolicy isolated'),
-        ]
-      : [],
+    [...applied(at, session, 'isolated', isolation), ...typed(end, session, 'kubectl delete networkpolicy isolated')],
   ];
 }
