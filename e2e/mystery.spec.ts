@@ -51,6 +51,20 @@ test('a link hides its fault until the student answers, and so does the link tha
   await expect(verdict).toHaveText(solution);
 });
 
+test('Pause process treats the paused workload like any other', async ({ page }) => {
+  await page.goto(`./${SMALL}&example=checkout&mystery=5`);
+  await expect(panelOf(page).getByRole('heading')).toHaveText('Mystery 5.');
+  await passTime(page, 2);
+  const workloads = page.locator('[data-target^="object:/registry/deployments/default/"]');
+  await workloads.and(page.locator('[data-target$="/shop"]')).focus();
+  await page.keyboard.press('p');
+  await expect(page.getByRole('region', { name: 'preview' }).getByRole('paragraph')).toHaveText('shop will be paused.');
+  await expect(workloads.and(page.locator('[data-accepts=pause]'))).toHaveCount(3);
+  await page.keyboard.press('Escape');
+  await buttonOf(page, 'Give up').click();
+  await expect(panelOf(page).getByRole('heading')).toContainText('Pause process on Deployment shop');
+});
+
 test('a bad link and a cluster without traffic each get a message', async ({ page }) => {
   await page.goto('./#example=checkout&mystery=seven');
   await expect(page.getByRole('alert')).toContainText('mystery must be a whole number: got seven');

@@ -51,7 +51,7 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await page.locator('[data-target="machine:worker-2"]').focus();
   await page.keyboard.press('o');
   const forecast = page.getByRole('region').filter({ has: page.getByRole('heading', { name: 'Power off: worker-2' }) });
-  await expect(forecast.getByRole('paragraph')).toHaveText(['worker-2 is powered off.']);
+  await expect(forecast.getByRole('paragraph')).toHaveText(['worker-2 will be powered off.']);
   await page.keyboard.press('Escape');
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
   await page.getByRole('button', { name: 'Examples', exact: true }).click();
