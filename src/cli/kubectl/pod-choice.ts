@@ -6,6 +6,7 @@ import type { ApiResource } from './discovery.ts';
 import { CliError } from './errors.ts';
 import { namedObject } from './named-object.ts';
 import { annotationsOf, list, nameOf, record, str, stringMap } from './object.ts';
+import { byActivity, byLogging } from './pod-order.ts';
 import type { Obj } from './server.ts';
 import { discoveryOf } from './selection.ts';
 import { formatSelector, labelSelector } from '../../api/selector.ts';
@@ -21,7 +22,7 @@ export async function choosePod(
   context: Context,
   word: string,
   announce: boolean,
-  purpose = 'attach to',
+  purpose: 'attach to' | 'get the logs from' = 'attach to',
 ): Promise<ChosenPod> {
   const pods = await discoveryOf(context).find('pods');
   const [type, name] = word.includes('/') ? (word.split('/') as [string, string]) : ['pods', word];
@@ -37,26 +38,10 @@ export async function choosePod(
     query: { labelSelector: selector },
   });
   const found = list(answer, 'items').map((each) => ({ ...each, apiVersion: 'v1', kind: 'Pod' }));
-  const sorted = [...found].sort(
-    (a, b) =>
-      readiness(b) - readiness(a) ||
-      (str(a, 'metadata', 'creationTimestamp') < str(b, 'metadata', 'creationTimestamp') ? -1 : 1),
-  );
-  const [pod] = sorted;
+  const [pod] = found.toSorted(purpose === 'get the logs from' ? byLogging : byActivity);
   if (pod === undefined) throw new CliError('timed out waiting for the condition');
   if (announce && found.length > 1) context.err(`Found ${found.length} pods, using pod/${nameOf(pod)}\n`);
   return { resource: pods, pod };
-}
-
-function readiness(pod: Obj): number {
-  const ready = list(pod, 'status', 'conditions').some(
-    (each) => str(each, 'type') === 'Ready' && str(each, 'status') === 'True',
-  );
-  return (
-    (str(pod, 'spec', 'nodeName') === '' ? 0 : 4) +
-    (str(pod, 'status', 'phase') === 'Running' ? 2 : 0) +
-    (ready ? 1 : 0)
-  );
 }
 
 export function selectorOf(resource: ApiResource, object: Obj): string {
