@@ -94,7 +94,7 @@ function readOptions(task: Task): Options {
     flags,
     indent,
     variables: { ...variables, ...named, __named: named },
-    program: program ?? (task.tty ? undefined : '.'),
+    program: program ?? (task.tty && task.isInteractive ? undefined : '.'),
     files: words,
     problem,
   };
