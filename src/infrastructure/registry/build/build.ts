@@ -5,6 +5,7 @@ import { SECOND, type Env } from '../../../sim/env.ts';
 import { accountFiles, accountOf } from '../../../unix/accounts.ts';
 import { DIRECTORY_MARK, MACHINE_DIRECTORIES, ROOT_USER } from '../../../unix/attributes.ts';
 import { isMark } from '../../../unix/layers.ts';
+import { buildToolFiles } from '../../../oci/build-tools.ts';
 import { distributionFiles, distributionOf } from '../../../unix/distribution.ts';
 import { FileError, FileSystem, resolvePath } from '../../../unix/file-system.ts';
 import { EMPTY_SOURCE } from '../../../unix/pipe.ts';
@@ -231,7 +232,7 @@ class Builder implements Sources {
       entry && distributionOf(entry.family.repository, entry.release.tags[0] ?? '', entry.release.version);
     const system = distribution === undefined ? {} : distributionFiles(...distribution);
     const image = entry && (await contentOf(this.#env, program));
-    const files = { ...system, ...config.files };
+    const files = { ...system, ...(entry && buildToolFiles(entry)), ...config.files };
     const content = image && isAlpine({ files }) ? onAlpine(image, program) : image;
     const root = `${this.#root}/${this.stages.length}`;
     const own = content?.commands ?? {};
