@@ -80,6 +80,9 @@ export interface ContainerContext {
   readonly workload?: Workload;
   /** A build learns that Kubarium did not execute a program. */
   onNotExecuted?(reason: string): void;
+  /** The laptop's terminal learns of failures that a script may hide: a program that only Kubarium lacks, and a refused HTTP request. */
+  onMissingProgram?(name: string, explanation: string): void;
+  onRefused?(host: string, port: number): void;
   readonly tasks: Map<number, Task>;
   /** Measures and limits what the processes use. The machine's own processes have none. */
   readonly group?: ControlGroup;
@@ -99,6 +102,8 @@ export interface Workload {
   readonly imagePorts?: string;
   readonly podPorts: readonly number[];
   readonly hostNetwork?: boolean;
+  /** An init container, or a container of a Job. */
+  readonly runsToCompletion?: boolean;
 }
 
 export interface TaskStart {

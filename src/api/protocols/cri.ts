@@ -184,6 +184,8 @@ export interface ContainerConfig {
   readonly securityContext?: SecurityContext;
   /** Names of devices in the Container Device Interface. */
   readonly cdiDevices?: readonly string[];
+  /** Kubarium's own field, for stand-ins: a Job or the Pod's other containers wait for this one to exit. */
+  readonly runsToCompletion?: true;
 }
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN';
 export interface Container {

@@ -40,7 +40,11 @@ const INSTALLERS = /^(?:install-plugins\.sh|jenkins-plugin-cli)$/;
 function ends({ name, argv, context }: Task): boolean {
   if (context.workload?.imagePorts === 'ends' || INSTALLERS.test(name)) return true;
   const words = argv.slice(1);
-  return !words.some((word) => SERVING.test(word)) && words.some((word) => PREPARING.test(word));
+  if (words.some((word) => SERVING.test(word))) return false;
+  if (words.some((word) => PREPARING.test(word))) return true;
+  // An image that starts its own server would keep a real Job running too.
+  const startsOwnServer = argv.join(' ') === STAND_IN_ENTRYPOINT && /\d/.test(context.workload?.imagePorts ?? '');
+  return context.workload?.runsToCompletion === true && !startsOwnServer && !SERVING.test(name);
 }
 
 /** `pytest`, `npm test` and `python manage.py test`, but not `--profile test`. */

@@ -132,7 +132,14 @@ export async function containerConfig(
     oomScoreAdj: oomScoreAdj(pod, container),
     ...(securityContext === undefined ? {} : { securityContext }),
     ...(cdiDevices.length === 0 ? {} : { cdiDevices }),
+    ...(runsToCompletion(pod, container) && { runsToCompletion: true }),
   };
+}
+
+function runsToCompletion({ metadata, spec }: Pod, { name, restartPolicy }: Container): boolean {
+  const isIn = (containers: readonly Container[] = []): boolean => containers.some((each) => each.name === name);
+  if (isIn(spec.initContainers)) return restartPolicy !== 'Always';
+  return isIn(spec.containers) && metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
 }
 
 /** Path of the container's termination message on the node. */

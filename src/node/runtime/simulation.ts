@@ -34,5 +34,12 @@ export function workloadOf(
     isObject(port) && port['protocol'] !== 'UDP' ? Number(port['containerPort']) : [],
   );
   const pod = config.labels['io.kubernetes.pod.name'] ?? hostname;
-  return { pod, image, origin: originOf(family), podPorts, ...(ports === undefined ? {} : { imagePorts: ports }) };
+  return {
+    pod,
+    image,
+    origin: originOf(family),
+    podPorts,
+    ...(ports === undefined ? {} : { imagePorts: ports }),
+    ...(config.runsToCompletion && { runsToCompletion: true }),
+  };
 }
