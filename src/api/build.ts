@@ -48,7 +48,7 @@ export interface BuildAnswer {
 export const MANIFEST_TYPE = 'application/vnd.oci.image.manifest.v1+json';
 
 export const BUILD_PATH = '/build';
-/** PUT makes the registry create a stand-in for every unknown image. GET lists those that it has created. */
+/** PUT makes the registry create a stand-in for every unknown image, except those on the lines of its body. GET lists the stand-ins. */
 export const STAND_INS_PATH = '/stand-ins';
 
 /** Lists the full names of the images that Kubarium doesn't have, and that a client has just tried to pull. */

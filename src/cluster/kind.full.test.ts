@@ -6,7 +6,7 @@ const HEAD = 'kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n';
 const MAPPED = `${HEAD}nodes:
 - role: control-plane
   labels: {tier: front}
-  extraPortMappings: [{containerPort: 30080, hostPort: 8088}]
+  extraPortMappings: [{containerPort: 30080, hostPort: 8088}, {containerPort: 30081, hostPort: 8089, listenAddress: 127.0.0.1}]
   kubeadmConfigPatches:
   - |
     kind: InitConfiguration
@@ -73,19 +73,24 @@ describe('kind on an empty laptop', () => {
   it('follows a configuration, and docker acts on its nodes', async () => {
     const cluster = await emptyLaptop();
     await cluster.save('lab.yaml', MAPPED);
-    await cluster.type('kind create cluster --name lab --config - --image kindest/node:v1.36.1 < lab.yaml');
+    expect(
+      await cluster.type('kind create cluster --name lab --config - --image kindest/node:v1.36.1 < lab.yaml'),
+    ).toContain('v1.36.3 instead of v1.36.1');
     expect(await cluster.type(NODES)).toMatch(/^lab-control-plane +node-role.*\nlab-worker +<none>\nlab-worker2 /);
     expect(await cluster.type('kubectl get nodes -l tier=front,ingress-ready=true')).toMatch(/control-plane .*v1\.36/);
     await cluster.type(WEB);
     expect(await cluster.type('curl -sS localhost:8088')).toContain('Welcome to nginx');
-    expect(await cluster.type('docker port lab-control-plane 30080')).toBe('127.0.0.1:8088\n');
+    expect(await cluster.type('docker port lab-control-plane 30080')).toBe('0.0.0.0:8088\n');
+    expect(await cluster.type('docker ps')).toMatch(
+      /0.0.0.0:8088->30080\/tcp, 127.0.0.1:8089->30081\/tcp, 127.0.0.1:\d+->6443/,
+    );
     const address = `docker inspect -f '{{.NetworkSettings.Networks.kind.IPAddress}}' lab-worker`;
     expect(await cluster.type(address)).toBe('172.18.0.3\n');
 
     await cluster.type('docker exec -it lab-worker2 bash');
     expect(await cluster.type('hostname')).toBe('lab-worker2\n');
     await cluster.type('exit');
-    await cluster.type('docker stop lab-worker2');
+    await cluster.type('docker exec lab-worker2 touch /tmp/lost /var/tmp/kept; docker stop lab-worker2');
     const workers = `docker ps --filter name=worker --format '{{.Names}} {{.Status}}'`;
     expect(await cluster.type(workers)).toMatch(/^lab-worker Up .*\n$/);
     expect(await cluster.type(`${workers} -a`)).toContain('lab-worker2 Exited');
@@ -93,6 +98,7 @@ describe('kind on an empty laptop', () => {
     expect(await cluster.type('docker start lab-worker2; docker exec -e A=b lab-worker2 printenv A')).toBe(
       'lab-worker2\nb\n',
     );
+    expect(await cluster.type('docker exec lab-worker2 find /tmp /var/tmp -type f')).toBe('/var/tmp/kept\n');
   });
 
   it('keeps the API available behind its load balancer', async () => {
@@ -142,6 +148,10 @@ describe('kind on an empty laptop', () => {
     [`${HEAD}nodes:\n- roles: worker`, 'line 4: field roles not found in type v1alpha4.Node'],
     [`${HEAD}nodes: 3`, 'line 3: cannot unmarshal 3 into []Node'],
     [`${HEAD}nodes: [{role: master}]`, '[invalid configuration for node 0: "master" is not a valid node role, must'],
+    [
+      `${HEAD}nodes: [{}, {role: worker, labels: {node-role.kubernetes.io/worker: ''}}]`,
+      "failed to join node with kubeadm: the kubelet of kind-worker can't start",
+    ],
     [`${HEAD}name: My_Lab`, "'My_Lab' is not a valid cluster name"],
     [`${HEAD}networking: {podSubnet: 10.1.0.0}`, 'invalid pod subnet'],
     [`${HEAD}nodes: [{extraPortMappings: [{hostPort: 70000}]}]`, 'invalid hostPort: invalid port number: 70000'],

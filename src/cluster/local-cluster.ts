@@ -1,6 +1,6 @@
 // The machines of a cluster that minikube, kind or k3d has described. They are ready-made kubeadm nodes with other names and addresses.
 import { gatewayOf, type LocalCluster, type LocalNode } from '../api/protocols/local-cluster.ts';
-import type { KubeObject } from '../api/types.gen.ts';
+import type { ConfigMap, KubeObject } from '../api/types.gen.ts';
 import type { Provisioner } from '../cli/terminal/local-clusters/stored-cluster.ts';
 import { ADMIN } from '../kubeadm/certificates.ts';
 import { CONTROL_PLANE_LABELS } from '../kubeadm/configuration.ts';
@@ -10,6 +10,7 @@ import type { Addon } from './addons/addon.ts';
 import { addonManifests, kubeProxy } from './addons/index.ts';
 import { kindnet } from './addons/kindnet.ts';
 import { clusterRelease } from './configuration.ts';
+import { laptopHostsLine, localNodeFiles } from './local-node-files.ts';
 import { balancerHost, connected, isFirstControlPlane, nodeHost, withAddons } from './machines.ts';
 import { nodeFiles } from './node-files.ts';
 import { ClusterPki } from './pki.ts';
@@ -32,7 +33,8 @@ export const provisionLocalCluster: Provisioner = (cluster, { secret, epoch }) =
         ...(isFirst && addonManifests(topology, addonsOf(cluster, addons))),
         ...node.files,
       };
-      return inDocker({ ...(isFirst ? withAddons(host) : host), files }, topology);
+      const machine = inDocker({ ...(isFirst ? withAddons(host) : host), files }, topology);
+      return { ...machine, files: { ...machine.files, ...localNodeFiles(cluster, machine.files ?? {}) } };
     },
     balancer({ ip, ports = [] }) {
       const flags = ports.map(({ containerPort, nodes }) => {
@@ -61,9 +63,23 @@ function kubeletFlags({ role, labels = {}, taints = [], size }: LocalNode): stri
   ];
 }
 
-function addonsOf({ tool, hasKindnet, dnsReplicas }: LocalCluster, own: readonly KubeObject[]): Addon[] {
+/** Like the real tools, it adds the laptop's name to the Corefile, ahead of the forward plugin. */
+function withLaptopName(object: KubeObject, cluster: LocalCluster): KubeObject {
+  const line = laptopHostsLine(cluster);
+  if (object.kind !== 'ConfigMap' || line === undefined) return object;
+  const { Corefile = '' } = (object as ConfigMap).data ?? {};
+  const hosts = `    hosts {\n       ${line}\n       fallthrough\n    }\n`;
+  return { ...object, data: { Corefile: Corefile.replace('    forward ', `${hosts}$&`) } } as ConfigMap;
+}
+
+function addonsOf(cluster: LocalCluster, own: readonly KubeObject[]): Addon[] {
+  const { tool, hasKindnet, dnsReplicas } = cluster;
   return [
-    { name: 'coredns', objects: (topology) => coreDnsObjects(clusterRelease(topology), dnsReplicas) },
+    {
+      name: 'coredns',
+      objects: (topology) =>
+        coreDnsObjects(clusterRelease(topology), dnsReplicas).map((object) => withLaptopName(object, cluster)),
+    },
     ...(hasKindnet ? [kindnet] : []),
     kubeProxy,
     { name: tool, objects: () => own },

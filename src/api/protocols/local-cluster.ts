@@ -7,6 +7,8 @@ export type LocalTool = 'minikube' | 'kind' | 'k3d';
 
 /** Docker's `-p HOST_PORT:CONTAINER_PORT`, for TCP. */
 export interface PortMapping {
+  /** Default: all of the laptop's addresses. */
+  readonly hostIp?: string;
   readonly hostPort: number;
   readonly containerPort: number;
   /** The nodes to which a load balancer forwards this port. Default: all. */
@@ -49,11 +51,15 @@ export interface LocalCluster {
   readonly balancer?: LocalContainer;
   /** The port on localhost that leads to the API. Without it, the kubeconfig has the cluster's own address. */
   readonly apiHostPort?: number;
+  /** As `hostIp` of a PortMapping. */
+  readonly apiHostIp?: string;
   /** Default: kubeadm's usual 10.244.0.0/16. */
   readonly podCidr?: string;
   /** False: the nodes stay NotReady until the user installs a network plugin. */
   readonly hasKindnet: boolean;
   readonly dnsReplicas: number;
+  /** With the same options, the real tool installs a network plugin without NetworkPolicies. */
+  readonly realOneIgnoresPolicies?: boolean;
   /** Whatever else the tool has to remember. */
   readonly settings?: JsonObject;
 }

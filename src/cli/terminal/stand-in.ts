@@ -4,7 +4,7 @@ import { SECOND } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { RpcFailure } from '../../sim/net/http.ts';
 import type { Command, Task } from '../../unix/task.ts';
-import { askRegistry, upload } from './docker/registry.ts';
+import { requestStandIns, upload } from './docker/registry.ts';
 import { STAND_IN_MARK } from './home.ts';
 
 /** Gives the registry a stand-in for each named image, or for every unknown one. */
@@ -24,7 +24,7 @@ export const standIn: Command = async (task) => {
 };
 
 async function standInForAll(task: Task): Promise<number> {
-  if ((await askRegistry(task, { method: 'PUT', path: STAND_INS_PATH })) === undefined) return 1;
+  if (!(await requestStandIns(task))) return 1;
   task.fs.write(STAND_IN_MARK, '');
   await task.print(
     'The registry now serves a stand-in for every unknown image, even for a misspelled name.\n' +

@@ -39,7 +39,7 @@ export function answer(env: Env, uploads: Uploads, exchange: Exchange): void {
   }
   if (path === STAND_INS_PATH) {
     const list = (): void => exchange.respond(200, uploads.automaticStandIns);
-    return method === 'PUT' ? uploads.standInForAll(list) : list();
+    return method === 'PUT' ? uploads.standInForAll(exchange.request.body.split('\n'), list) : list();
   }
   if (path === LOADS_PATH) return receive(uploads, exchange);
   const match = /^\/v2\/(.+)\/(manifests|blobs)\/([^/]+)$/.exec(path);
@@ -48,9 +48,9 @@ export function answer(env: Env, uploads: Uploads, exchange: Exchange): void {
   const [, name = '', what, reference = ''] = match;
   if (method === 'PUT') return receive(uploads, exchange);
   const family = familyOf(host, name);
+  const mayStandIn = family === undefined && what === 'manifests' && !uploads.isOnLaptop(host, name, reference);
   const custom =
-    uploads.find(host, name, reference) ??
-    (family === undefined && what === 'manifests' ? uploads.standInFor(host, name, reference) : undefined);
+    uploads.find(host, name, reference) ?? (mayStandIn ? uploads.standInFor(host, name, reference) : undefined);
   if (custom !== undefined) return sendCustom(env, exchange, custom, what === 'manifests' ? undefined : reference);
   if (what === 'manifests') noteFailedPull(env, uploads, host, name, reference);
   if (!HOSTS.has(server) && !uploads.has(host)) return refuse(exchange, UNKNOWN_HOST, 'UNKNOWN', 'unknown host');

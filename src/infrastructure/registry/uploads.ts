@@ -6,6 +6,8 @@ import { parseReference } from '../../oci/image.ts';
 const ROOT = '/var/lib/registry';
 /** Exists after `stand-in --all`, and lists the stand-ins that the registry has created since, one on each line. */
 const AUTOMATIC = '/var/lib/stand-ins';
+/** The images that were built or tagged on the laptop, one on each line. A stand-in would hide that the cluster can't pull them. */
+const ON_LAPTOP = '/var/lib/laptop-images';
 
 export type Upload = CustomImage | BuiltImage;
 
@@ -33,9 +35,21 @@ export class Uploads {
     this.#env.disk.fsync(done);
   }
 
-  standInForAll(done: () => void): void {
+  standInForAll(onLaptop: readonly string[], done: () => void): void {
+    this.#env.disk.write(ON_LAPTOP, [...new Set([...this.#onLaptop, ...onLaptop])].join('\n'));
     this.#env.disk.write(AUTOMATIC, this.automaticStandIns);
     this.#env.disk.fsync(done);
+  }
+
+  get #onLaptop(): readonly string[] {
+    return this.#env.disk.read(ON_LAPTOP)?.split('\n') ?? [];
+  }
+
+  /** Nobody can push to Docker Hub's library, so another tag of such a name can't be in a registry either. */
+  isOnLaptop(host: string, path: string, tag: string): boolean {
+    const repository = `${host}/${path}:`;
+    const anyTag = repository.startsWith('docker.io/library/');
+    return this.#onLaptop.some((name) => (anyTag ? name.startsWith(repository) : name === repository + tag));
   }
 
   get automaticStandIns(): string {

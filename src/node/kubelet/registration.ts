@@ -1,10 +1,8 @@
 // The labels and taints with which a kubelet registers its Node. Models ValidateKubeletFlags of cmd/kubelet/app/options.
-import { isReservedLabel, KUBELET_LABEL_NAMESPACES, KUBELET_LABELS } from '../../api/kubelet-labels.ts';
-import { labelValue, qualifiedName } from '../../api/names.ts';
+import { nodeLabelsProblem } from '../../api/kubelet-labels.ts';
 import { parseTaints, TaintError } from '../../api/taint-specs.ts';
 import type { Taint } from '../../api/types.gen.ts';
 import type { Flags } from '../../lib/flags.ts';
-import { sortedStrings } from '../../lib/order.ts';
 import { ConfigurationError } from './configuration-file.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -12,7 +10,7 @@ type Labels = Readonly<Record<string, string>>;
 /** `--kubeadm-labels` is Kubarium's own flag. A ready-made control plane node gets the labels of kubeadm's mark-control-plane phase from it. */
 export function nodeLabelsOf(flags: Flags): Labels {
   const labels = labelsIn(flags, 'node-labels');
-  const problem = labelProblem(labels);
+  const problem = nodeLabelsProblem(labels);
   if (problem !== undefined) throw new ConfigurationError(`failed to validate kubelet flags: ${problem}`);
   return { ...labelsIn(flags, 'kubeadm-labels'), ...labels };
 }
@@ -20,23 +18,6 @@ export function nodeLabelsOf(flags: Flags): Labels {
 function labelsIn(flags: Flags, flag: string): Labels {
   const pairs = flags.list(flag).map((pair) => pair.split(/=(.*)/s));
   return Object.fromEntries(pairs.map(([key = '', value = '']) => [key.trim(), value.trim()]));
-}
-
-function labelProblem(labels: Labels): string | undefined {
-  const reserved = sortedStrings(Object.keys(labels).filter(isReservedLabel));
-  if (reserved.length > 0)
-    return (
-      `unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${reserved.join(' ')}]\n` +
-      `--node-labels in the 'kubernetes.io' namespace must begin with an allowed prefix (${KUBELET_LABEL_NAMESPACES.join(', ')}) ` +
-      `or be in the specifically allowed set (${KUBELET_LABELS.join(', ')})`
-    );
-  const describe = (text: string, problems: readonly string[]): string[] =>
-    problems.length === 0 ? [] : [`'${text}' - ${problems.join(', ')}`];
-  const invalid = Object.entries(labels).flatMap(([key, value]) => [
-    ...describe(key, qualifiedName(key)),
-    ...describe(value, labelValue(value)),
-  ]);
-  return invalid.length === 0 ? undefined : `invalid node labels: ${invalid.join('; ')}`;
 }
 
 export function nodeTaintsOf(flags: Flags): readonly Taint[] {

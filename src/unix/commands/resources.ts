@@ -1,5 +1,6 @@
 // Commands that show free memory and disk space, and the files that use it.
 import { sortBy } from '../../lib/order.ts';
+import { entriesOf } from '../attributes.ts';
 import { attachedDisks } from '../block-devices.ts';
 import type { Command, CommandTable, Task } from '../task.ts';
 import { CGROUP_MOUNT } from '../control-group.ts';
@@ -63,17 +64,24 @@ function placesOf(task: Task): readonly string[] {
   const mounts = task.fs.mounts.map(({ containerPath }) => containerPath);
   if (!isMachine(task)) return ['/', '/dev', '/dev/shm', ...mounts];
   const disks = attachedDisks(task.env.disk).filter(({ size }) => size !== undefined);
-  return ['/', ...mounts, ...disks.map(({ path }) => path)];
+  return ['/', ...machineTmpfs(task), ...mounts, ...disks.map(({ path }) => path)];
 }
 
 const isMachine = ({ context }: Task): boolean => context.group === undefined;
+
+/** The nodes of minikube and kind have their /tmp in memory, apart from the folders that are bound to the disk. */
+function machineTmpfs(task: Task): readonly string[] {
+  if (!isMachine(task) || entriesOf(task.env.disk, '/tmp')['.']?.tmpfs === undefined) return [];
+  const inside = task.fs.list('/tmp').map((name) => `/tmp/${name}`);
+  return ['/tmp', ...inside.filter((path) => entriesOf(task.env.disk, path)['.']?.ext4 !== undefined)];
+}
 
 function deviceOf(task: Task, path: string): string {
   const host = task.fs.mounts.find(({ containerPath }) => containerPath === path)?.hostPath ?? path;
   const attached = attachedDisks(task.env.disk).find((disk) => `${host}/`.startsWith(`${disk.path}/`));
   if (attached !== undefined) return `/dev/${attached.name}`;
-  if (isMachine(task)) return '/dev/vda1';
   const type = task.fs.typeOf(path);
+  if (isMachine(task) && type !== 'tmpfs') return '/dev/vda1';
   return path === '/dev/shm' ? 'shm' : type === 'ext4' ? '/dev/vda1' : type;
 }
 
@@ -107,6 +115,9 @@ function mountTable(task: Task): (readonly [string, string, string, string])[] {
     isMachine(task)
       ? ['cgroup2', CGROUP_MOUNT, 'cgroup2', `rw,${kernel}`]
       : ['cgroup', CGROUP_MOUNT, 'cgroup2', `ro,${kernel}`],
+    ...machineTmpfs(task)
+      .slice(0, 1)
+      .map((path) => ['tmpfs', path, 'tmpfs', 'rw,nosuid,nodev,relatime'] as const),
     ...task.fs.mounts.map(({ containerPath, readonly }) => {
       const kind = task.fs.typeOf(containerPath);
       const size = kind === 'tmpfs' ? `,size=${task.fs.space(containerPath).size / KIBIBYTE}k` : '';

@@ -6,8 +6,8 @@ import { readAll } from '../../../unix/pipe.ts';
 import { readTree } from '../../../unix/file-tree.ts';
 import type { Task } from '../../../unix/task.ts';
 import type { Laptop } from '../laptop.ts';
-import { fullName, keepImages, localImages, standInHint, type LocalImage } from './local-images.ts';
-import { askRegistry } from './registry.ts';
+import { fullName, standInHint, type LocalImage } from './local-images.ts';
+import { askRegistry, keepOwnImages } from './registry.ts';
 import { readArguments, type Arguments } from './usage.ts';
 
 /** The folder's files without those that .dockerignore names. The last pattern that matches decides: `!` keeps a file. */
@@ -158,6 +158,6 @@ export async function buildWith(
     name: one,
     content: { ...image, image: one },
   }));
-  keepImages(task, [...images, ...localImages(task)]);
+  await keepOwnImages(task, images);
   return images[0];
 }

@@ -13,6 +13,7 @@ import type { Laptop } from '../laptop.ts';
 import type { ContainerState, Engine } from '../local-clusters/engine.ts';
 import { sshClient } from '../ssh.ts';
 import { findImage, humanAge } from './local-images.ts';
+import { usesNode } from './node-images.ts';
 import type { Arguments } from './usage.ts';
 
 interface Container extends ContainerState {
@@ -95,25 +96,29 @@ async function exec({ task, laptop, options, operands: [, ...argv] }: Call, cont
 
 const portsOf = ({ isRunning, ports = [] }: Container): readonly PortMapping[] => (isRunning ? ports : []);
 
+const hostIpOf = ({ hostIp = '0.0.0.0' }: PortMapping): string => hostIp;
+
 /** Consecutive mappings appear as one range. */
 function portsText(ports: readonly PortMapping[]): string {
   const ranges: { first: PortMapping; last: PortMapping }[] = [];
   for (const next of ports) {
     const range = ranges.at(-1);
     const follows = (key: 'hostPort' | 'containerPort'): boolean => range?.last[key] === next[key] - 1;
-    if (range && follows('hostPort') && follows('containerPort')) range.last = next;
+    if (range && range.last.hostIp === next.hostIp && follows('hostPort') && follows('containerPort'))
+      range.last = next;
     else ranges.push({ first: next, last: next });
   }
   const span = (from: number, to: number): string => (from === to ? `${from}` : `${from}-${to}`);
   const text = ({ first, last }: (typeof ranges)[number]): string =>
-    `127.0.0.1:${span(first.hostPort, last.hostPort)}->${span(first.containerPort, last.containerPort)}/tcp`;
+    `${hostIpOf(first)}:${span(first.hostPort, last.hostPort)}->${span(first.containerPort, last.containerPort)}/tcp`;
   return ranges.map(text).join(', ');
 }
 
 async function port({ task, operands: [name, wanted] }: Call, container: Container): Promise<number> {
-  const lines = portsOf(container).flatMap(({ hostPort, containerPort }) => {
-    if (wanted === undefined) return `${containerPort}/tcp -> 127.0.0.1:${hostPort}`;
-    return parseInt(wanted) === containerPort ? `127.0.0.1:${hostPort}` : [];
+  const lines = portsOf(container).flatMap((mapping) => {
+    const address = `${hostIpOf(mapping)}:${mapping.hostPort}`;
+    if (wanted === undefined) return `${mapping.containerPort}/tcp -> ${address}`;
+    return parseInt(wanted) === mapping.containerPort ? address : [];
   });
   if (wanted !== undefined && lines.length === 0) return fail(task, `no public port '${wanted}' published for ${name}`);
   return printLines(task, lines);
@@ -130,9 +135,9 @@ function inspect({ task, engine: { cluster }, options }: Call, found: readonly C
   const network = cluster && { minikube: cluster.name, kind: 'kind', k3d: `k3d-${cluster.name}` }[cluster.tool];
   const objects = found.map((container) => {
     const { id, name, image, ip, isRunning, createdAt } = container;
-    const ports = portsOf(container).map(({ hostPort, containerPort }) => [
-      `${containerPort}/tcp`,
-      [{ HostIp: '127.0.0.1', HostPort: String(hostPort) }],
+    const ports = portsOf(container).map((mapping) => [
+      `${mapping.containerPort}/tcp`,
+      [{ HostIp: hostIpOf(mapping), HostPort: String(mapping.hostPort) }],
     ]);
     const address = { IPAddress: isRunning ? ip : '', Gateway: ip.replace(/\d+$/, '1'), IPPrefixLen: 24 };
     return {
@@ -159,7 +164,7 @@ const HEADINGS = {
 };
 
 async function ps({ task, engine, options, containers }: Call): Promise<number> {
-  if (task.vars.has('MINIKUBE_ACTIVE_DOCKERD'))
+  if (usesNode(task))
     await task.printError("These are the laptop's containers. To list the node's: minikube ssh -- sudo crictl ps\n");
   const filters = (options.get('filter') ?? []).map((filter) => filter.split(/=(.*)/));
   for (const [key] of filters) if (key !== 'name') await warnOfMissing(task, `the filter "${key}"`);

@@ -6,8 +6,10 @@ import { refuse } from '../../../unix/commands/refuse.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import type { Laptop } from '../laptop.ts';
 import { DOCKER_VERSION, INFO_TEXT, VERSION_TEXT } from './about.ts';
-import { findImage, fullName, humanAge, keepImages, localImages, shortName, tagOf } from './local-images.ts';
-import { askRegistry, loadImage, manifestPath, upload } from './registry.ts';
+import { findImage, fullName, humanAge, imageIn, keepImages, localImages, shortName, tagOf } from './local-images.ts';
+import { nodeImages, removeFromNodes, usesNode, type ListedImage } from './node-images.ts';
+import { askRegistry, keepOwnImages, loadImage, manifestPath, upload } from './registry.ts';
+import { refuseToRun } from './run.ts';
 import { OTHER_COMMANDS, readArguments, type Arguments } from './usage.ts';
 
 const USAGE = `Usage:  docker build -t NAME FOLDER
@@ -69,7 +71,8 @@ async function push(task: Task, { operands, options }: Arguments): Promise<numbe
   return pushed(task, name, image.content, isQuiet);
 }
 
-async function pull(task: Task, { isEmptyStart }: Laptop, { operands }: Arguments): Promise<number> {
+async function pull(task: Task, laptop: Laptop, { operands }: Arguments): Promise<number> {
+  const { isEmptyStart } = laptop;
   const [given = ''] = operands;
   const name = fullName(given);
   const { host, path } = manifestPath(name);
@@ -94,6 +97,7 @@ async function pull(task: Task, { isEmptyStart }: Laptop, { operands }: Argument
   const id = (isEmptyStart && config ? config.digest : digest).replace('sha256:', '');
   const isNew = !known.some((one) => one.name === name && one.id === id);
   if (isNew) keepImages(task, [{ name, id, bytes, createdAt: task.env.now() }, ...known]);
+  await shareWithNode(task, laptop, [name]);
   const repository = name.replace(/^docker\.io\//, '').replace(/:[^:/]*$/, '');
   const state = isNew ? 'Downloaded newer image for' : 'Image is up to date for';
   await task.print(
@@ -101,6 +105,15 @@ async function pull(task: Task, { isEmptyStart }: Laptop, { operands }: Argument
   );
   return 0;
 }
+
+/** After `eval $(minikube docker-env)`, the cluster has each new image. */
+async function shareWithNode(task: Task, { machines }: Laptop, names: readonly string[]): Promise<void> {
+  for (const image of usesNode(task) ? localImages(task) : [])
+    if (names.includes(image.name)) await loadImage(task, Object.keys(machines), image);
+}
+
+const listImages = async (task: Task, laptop: Laptop): Promise<readonly ListedImage[] | undefined> =>
+  usesNode(task) ? nodeImages(task, laptop) : localImages(task);
 
 async function say(task: Task, text: string, code = 0): Promise<number> {
   await (code === 0 ? task.print(text) : task.printError(text));
@@ -110,9 +123,12 @@ async function say(task: Task, text: string, code = 0): Promise<number> {
 const sizeText = (bytes: number): string =>
   bytes < 1_000_000 ? `${Number((bytes / 1000).toPrecision(3))}kB` : `${Number((bytes / 1_000_000).toPrecision(3))}MB`;
 
-async function images(task: Task, { operands, options }: Arguments): Promise<number> {
+async function images(task: Task, laptop: Laptop, { operands, options }: Arguments): Promise<number> {
   const [wanted] = operands;
-  const shown = localImages(task).filter(({ name }) => wanted === undefined || shortName(name) === wanted);
+  const isWanted = ({ name }: ListedImage): boolean =>
+    wanted === undefined || shortName(name) === wanted || name === fullName(wanted);
+  const shown = (await listImages(task, laptop))?.filter(isWanted);
+  if (shown === undefined) return 1;
   if (options.has('quiet')) return say(task, shown.map(({ id }) => `${id.slice(0, 12)}\n`).join(''));
   const rows = [
     ['REPOSITORY', 'TAG', 'IMAGE ID', 'CREATED', 'SIZE'],
@@ -120,7 +136,7 @@ async function images(task: Task, { operands, options }: Arguments): Promise<num
       shortName(name),
       tagOf(name),
       id.slice(0, 12),
-      `${humanAge(task.env.now() - createdAt)} ago`,
+      createdAt === undefined ? 'N/A' : `${humanAge(task.env.now() - createdAt)} ago`,
       sizeText(bytes),
     ]),
   ];
@@ -128,22 +144,26 @@ async function images(task: Task, { operands, options }: Arguments): Promise<num
   return say(task, rows.map((row) => `${row.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join('')}\n`).join(''));
 }
 
-async function tag(task: Task, { operands }: Arguments): Promise<number> {
+async function tag(task: Task, laptop: Laptop, { operands }: Arguments): Promise<number> {
   const [from = '', to = ''] = operands.map(fullName);
   const image = findImage(task, operands[0] ?? '');
   if (image === undefined)
     return say(task, `Error response from daemon: No such image: ${shortName(from)}:${tagOf(from)}\n`, 1);
   const content = image.content === undefined ? {} : { content: { ...image.content, image: to } };
-  keepImages(task, [{ ...image, ...content, name: to }, ...localImages(task)]);
+  await keepOwnImages(task, [{ ...image, ...content, name: to, isTagged: true }]);
+  if (image.content !== undefined) await shareWithNode(task, laptop, [to]);
   return 0;
 }
 
-async function remove(task: Task, { operands }: Arguments): Promise<number> {
+async function remove(task: Task, laptop: Laptop, { operands }: Arguments): Promise<number> {
   let code = 0;
   for (const word of operands) {
-    const gone = findImage(task, word);
+    const listed = await listImages(task, laptop);
+    if (listed === undefined) return 1;
+    const gone = imageIn(listed, word);
     if (gone === undefined) code = await say(task, `Error response from daemon: No such image: ${word}\n`, 1);
     else {
+      if (usesNode(task)) await removeFromNodes(task, laptop, gone.name);
       keepImages(
         task,
         localImages(task).filter(({ name }) => name !== gone.name),
@@ -167,12 +187,6 @@ async function login(task: Task, words: readonly string[]): Promise<number> {
   await task.printError('Kubarium does not check this login: its registries accept every push.\n');
   return say(task, 'Login Succeeded\n');
 }
-
-const NO_CONTAINERS = `"docker run".
-This laptop builds images but runs no containers. The machines of the cluster do:
-
-  kubectl run NAME --image=IMAGE --port=PORT
-  kubectl port-forward pod/NAME 8080:PORT`;
 
 const CONTAINER_VERBS = ['exec', 'inspect', 'kill', 'port', 'ps', 'restart', 'start', 'stop'] as const;
 
@@ -202,12 +216,11 @@ function containerVerb(laptop: Laptop, name: (typeof CONTAINER_VERBS)[number]): 
 export const docker =
   (laptop: Laptop): Command =>
   async (task) => {
-    /** After `eval $(minikube docker-env)`, the cluster has each new image. */
     const make: Verb = async (_, given) => {
       const { buildWith } = await task.wait(task.env.load(() => import('./build.ts')));
       const image = await buildWith(task, laptop, given);
       if (image === undefined) return 1;
-      if (task.vars.has('MINIKUBE_ACTIVE_DOCKERD')) await loadImage(task, Object.keys(laptop.machines), image);
+      await shareWithNode(task, laptop, [image.name, ...(given.options.get('tag') ?? []).map(fullName)]);
       for (const name of given.options.has('push') ? (given.options.get('tag') ?? []) : [])
         if ((await push(task, { ...given, operands: [name] })) !== 0) return 1;
       return 0;
@@ -215,13 +228,13 @@ export const docker =
     const verbs: Readonly<Record<string, Verb>> = {
       ...Object.fromEntries(CONTAINER_VERBS.map((name) => [name, containerVerb(laptop, name)])),
       build: make,
-      images,
+      images: (_, given) => images(task, laptop, given),
       logout: (_, { operands: [server = 'https://index.docker.io/v1/'] }) =>
         say(task, `Removing login credentials for ${server}\n`),
       pull: (_, given) => pull(task, laptop, given),
       push,
-      rmi: remove,
-      tag,
+      rmi: (_, given) => remove(task, laptop, given),
+      tag: (_, given) => tag(task, laptop, given),
       info: () => say(task, INFO_TEXT),
       version: () => say(task, VERSION_TEXT),
     };
@@ -235,7 +248,7 @@ export const docker =
     if (name === 'help' || name === '-h' || (name === 'exec' ? rest.slice(0, 1) : words).includes('--help'))
       return say(task, USAGE);
     if (name === 'login') return login(task, rest);
-    if (name === 'run') return refuse(task, NO_CONTAINERS);
+    if (name === 'run') return refuseToRun(task, laptop);
     if (name.startsWith('-')) return refuse(task, `the option ${name}`);
     if (OTHER_COMMANDS.includes(name))
       return refuse(task, `"docker ${/^(?:build|container|image)/.test(name) ? both : name}"`);

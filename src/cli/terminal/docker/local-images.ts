@@ -11,7 +11,12 @@ export interface LocalImage {
   readonly createdAt: number;
   /** The image in the form that a registry accepts. */
   readonly content?: object;
+  /** Its name comes from `docker tag`. */
+  readonly isTagged?: true;
 }
+
+/** Whether the user has named this image, so that no registry has it before a push. */
+export const isOwn = ({ content, isTagged }: LocalImage): boolean => content !== undefined || isTagged === true;
 
 const FILE = '.docker/images.json';
 const fileOf = (task: Task): string => `${task.vars.get('HOME') ?? '/root'}/${FILE}`;
@@ -22,8 +27,9 @@ export function localImages(task: Task): readonly LocalImage[] {
 }
 
 /** Finds an image by its name, or else by the start of its ID. */
-export function findImage(task: Task, word: string): LocalImage | undefined {
-  const images = localImages(task);
+export const findImage = (task: Task, word: string): LocalImage | undefined => imageIn(localImages(task), word);
+
+export function imageIn<T extends Pick<LocalImage, 'name' | 'id'>>(images: readonly T[], word: string): T | undefined {
   const prefix = /^(?:sha256:)?([\da-f]+)$/.exec(word)?.[1];
   return images.find(({ name }) => name === fullName(word)) ?? images.find(({ id }) => prefix && id.startsWith(prefix));
 }

@@ -1,4 +1,4 @@
-import { LOADS_PATH } from '../../../api/build.ts';
+import { LOADS_PATH, STAND_INS_PATH } from '../../../api/build.ts';
 import { registryAddress } from '../../../api/ports.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
@@ -6,8 +6,9 @@ import { createHttpClient } from '../../../sim/net/http-client.ts';
 import { runChild } from '../../../unix/commands/run-child.ts';
 import { callbackSink } from '../../../unix/pipe.ts';
 import type { Task } from '../../../unix/task.ts';
+import { STAND_IN_MARK } from '../home.ts';
 import { storedCluster } from '../local-clusters/stored-cluster.ts';
-import { tagOf, type LocalImage } from './local-images.ts';
+import { isOwn, keepImages, localImages, tagOf, type LocalImage } from './local-images.ts';
 
 interface Request {
   readonly method: string;
@@ -65,4 +66,16 @@ export async function loadImage(
   if (content !== undefined && path !== undefined)
     await askRegistry(task, { method: 'DELETE', path, body: JSON.stringify(content) });
   return true;
+}
+
+/** Asks the registry for a stand-in for every unknown image, except the laptop's own. Returns whether it has answered. */
+export async function requestStandIns(task: Task): Promise<boolean> {
+  const names = localImages(task).flatMap((image) => (isOwn(image) ? image.name : []));
+  return (await askRegistry(task, { method: 'PUT', path: STAND_INS_PATH, body: names.join('\n') })) !== undefined;
+}
+
+/** Stores images that the user has just built or tagged. */
+export async function keepOwnImages(task: Task, images: readonly LocalImage[]): Promise<void> {
+  keepImages(task, [...images, ...localImages(task)]);
+  if (task.fs.isFile(STAND_IN_MARK)) await requestStandIns(task);
 }

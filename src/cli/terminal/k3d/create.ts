@@ -7,8 +7,9 @@ import { warnOfMissing } from '../../../unix/commands/refuse.ts';
 import type { Laptop } from '../laptop.ts';
 import type { Engine } from '../local-clusters/engine.ts';
 import { addContext, kubeconfigOf } from '../local-clusters/kubeconfig.ts';
+import { labelRefusal } from '../local-clusters/node-labels.ts';
 import { useReadyMade } from '../local-clusters/ready-made.ts';
-import { parseVersion } from '../local-clusters/version.ts';
+import { imageTag, noteOtherPatch, parseVersion } from '../local-clusters/version.ts';
 import { kubectlOutput, waitForApi, waitForNodes } from '../local-clusters/wait.ts';
 import { ADDONS, traefikObjects } from './addons.ts';
 import { Fatal, type Invocation } from './command-line.ts';
@@ -19,15 +20,17 @@ export async function createCluster(run: Invocation, engine: Engine): Promise<vo
   const { task, log } = run;
   const config = await readConfig(run);
   const { name, image = '' } = config;
-  const version = parseVersion(
-    /:(?!latest)([^:/]+)$/.exec(image)?.[1] ?? packageRelease(task.env.disk, 'kubectl').version,
-  );
+  const tag = imageTag(image) ?? 'latest';
+  const version = parseVersion(tag === 'latest' ? packageRelease(task.env.disk, 'kubectl').version : tag);
   const freePort = 32768 + task.env.choices.random(`k3d API port ${name}`).below(20_000);
   const cluster = await withPorts(run, describeCluster(config, version, freePort), config.ports);
   const objects = (await enabledAddons(run, config)).flatMap((addon) => ADDONS[addon]?.() ?? []);
   if (engine.cluster?.context === cluster.context)
     throw new Fatal(`Failed to create cluster '${name}' because a cluster with that name already exists`);
   engine.checkRoom();
+  const refusal = labelRefusal(cluster);
+  if (refusal) throw new Fatal(`Failed Cluster Start: ${refusal.text}`);
+  await noteOtherPatch(task, tag);
   await task.printError('Kubarium runs upstream Kubernetes components on these nodes, not k3s.\n');
   await log('INFO', 'Prep: Network', `Created network '${cluster.context}'`);
   for (const node of cluster.nodes) {

@@ -20,7 +20,8 @@ const addressOf = (index: number): string => `${DOCKER_NETWORKS.k3d}.${3 + index
 
 /** Without its port mappings. */
 export function describeCluster(config: Config, version: MinorVersion, freePort: number): LocalCluster {
-  const { name, servers, agents, image = `rancher/k3s:${k3sTag(version)}`, apiPort = String(freePort) } = config;
+  const { name, servers, agents, apiPort = String(freePort) } = config;
+  const image = `rancher/k3s:${k3sTag(version)}`;
   const invalidName = `Failed Cluster Configuration Validation:  provided cluster name '${name}' does not match requirements`;
   if (!/^[a-z\d](?:[a-z\d.-]*[a-z\d])?$/i.test(name))
     throw new Fatal(`${invalidName}: Invalid cluster name. name ${name} is not a valid hostname as per RFC 1123`);
@@ -29,7 +30,8 @@ export function describeCluster(config: Config, version: MinorVersion, freePort:
   if (servers === 0 || servers + agents > MAX_LOCAL_NODES)
     throw new Fatal(`Kubarium simulates clusters with at least one server and at most ${MAX_LOCAL_NODES} nodes`);
   if (servers > 1 && !config.hasBalancer) throw new Fatal('Kubarium does not simulate several servers with --no-lb');
-  const apiHostPort = Number(/^(?:[\w.-]+:)?(\d{1,5})$/.exec(apiPort)?.[1]);
+  const [, apiHost, apiPortText] = /^(?:([\w.-]+):)?(\d{1,5})$/.exec(apiPort) ?? [];
+  const apiHostPort = Number(apiPortText);
   if (!isPort(apiHostPort))
     throw new Fatal(
       `failed to parse Port Exposure specification '${apiPort}': Format must be [(HostIP|HostName):]HostPort`,
@@ -41,6 +43,7 @@ export function describeCluster(config: Config, version: MinorVersion, freePort:
       index < servers ? (['control-plane', index] as const) : (['worker', index - servers] as const);
     return { name: `${prefix}-${ROLE_NAMES[role]}-${number}`, role, ip: addressOf(index), image };
   });
+  for (const argument of config.k3sArgs) targetsOf(config, nodes, 'K3sExtraArg', argument);
   const balancer = { name: `${prefix}-serverlb`, ip: addressOf(-1), image: `ghcr.io/k3d-io/k3d-proxy:${K3D_VERSION}` };
   return {
     tool: 'k3d',
@@ -48,9 +51,10 @@ export function describeCluster(config: Config, version: MinorVersion, freePort:
     context,
     user: `admin@${context}`,
     version,
-    nodes: withLabels(nodes, config.labels),
+    nodes: withLabels(config, nodes),
     ...(config.hasBalancer && { balancer }),
     apiHostPort,
+    ...((apiHost === 'localhost' || apiHost === '127.0.0.1') && { apiHostIp: '127.0.0.1' }),
     podCidr: '10.42.0.0/16',
     hasKindnet: true,
     dnsReplicas: 1,
@@ -59,12 +63,22 @@ export function describeCluster(config: Config, version: MinorVersion, freePort:
 
 const isPort = (port: number): boolean => port >= 1 && port <= 65535;
 
-function withLabels(nodes: readonly LocalNode[], labels: readonly Filtered[]): LocalNode[] {
-  const targeted = labels.map(({ value, filters }) => {
-    if (filters.length === 0 && nodes.length > 1)
-      throw new Fatal(`k3s node label mapping '${value}' lacks a node filter, but there's more than one node`);
-    const [key = '', text = ''] = value.split('=');
-    return { key, text, targets: filters.length === 0 ? nodes : filters.flatMap((filter) => select(nodes, filter)) };
+/** k3d counts the load balancer as a node, so only a single server with --no-lb needs no filter. */
+function targetsOf(
+  { hasBalancer }: Config,
+  nodes: readonly LocalNode[],
+  what: string,
+  { value, filters }: Filtered,
+): readonly LocalNode[] {
+  if (filters.length > 0) return filters.flatMap((filter) => select(nodes, filter));
+  if (nodes.length === 1 && !hasBalancer) return nodes;
+  throw new Fatal(`${what} '${value}' lacks a node filter, but there's more than one node`);
+}
+
+function withLabels(config: Config, nodes: readonly LocalNode[]): LocalNode[] {
+  const targeted = config.labels.map((label) => {
+    const [key = '', text = ''] = label.value.split('=');
+    return { key, text, targets: targetsOf(config, nodes, 'k3s node label mapping', label) };
   });
   return nodes.map((node) => {
     const own = targeted.filter(({ targets }) => targets.includes(node));
@@ -123,8 +137,8 @@ export async function withPorts(
 
 /** Reads `[HOST:][HOSTPORT:]CONTAINERPORT[/PROTOCOL]`, whose ports may be ranges. */
 async function parsePorts({ task }: Invocation, spec: string): Promise<PortMapping[]> {
-  const pattern = /^(?:(?:[\d.]+:)?(\d+)(?:-(\d+))?:)?(\d+)(?:-(\d+))?(?:\/(tcp|udp))?$/;
-  const [, host, hostEnd = host, container, containerEnd = container, protocol] = pattern.exec(spec) ?? [];
+  const pattern = /^(?:(?:([\d.]+):)?(\d+)(?:-(\d+))?:)?(\d+)(?:-(\d+))?(?:\/(tcp|udp))?$/;
+  const [, hostIp, host, hostEnd = host, container, containerEnd = container, protocol] = pattern.exec(spec) ?? [];
   const length = Number(containerEnd) - Number(container) + 1;
   const hostPort =
     host === undefined ? 32768 + task.env.choices.random(`k3d port ${spec}`).below(20_000) : Number(host);
@@ -134,6 +148,7 @@ async function parsePorts({ task }: Invocation, spec: string): Promise<PortMappi
   if (protocol === 'udp') await warnOfMissing(task, `the UDP port mapping ${spec}`);
   if (protocol === 'udp') return [];
   return Array.from({ length }, (_, index) => ({
+    ...(hostIp && { hostIp }),
     hostPort: hostPort + index,
     containerPort: Number(container) + index,
   }));

@@ -29,6 +29,10 @@ describe('on an empty start', () => {
     ['cluster create -p 80:80 --no-lb', 'loadbalancer is disabled'],
     ['cluster create -p 80:80 -p 80:81', 'port is already allocated'],
     ['cluster create -a1 --k3s-node-label a=b', 'lacks a node filter'],
+    ['cluster create --k3s-node-label a=b', 'lacks a node filter'],
+    ['cluster create --k3s-arg=--disable=traefik', "K3sExtraArg '--disable=traefik' lacks a node filter"],
+    ['cluster create --k3s-arg=--disable=traefik@agent:0', 'Index out of range'],
+    ['cluster create --k3s-node-label a=b/c@server:0', 'invalid node labels'],
     ['cluster create -i rancher/k3s:v1.28.5-k3s1', 'Kubarium simulates v1.35'],
     ['cluster create -c none.yaml', 'Failed to stat config file none.yaml'],
     ['cluster stop fen', 'No nodes found for given cluster'],
@@ -39,9 +43,15 @@ describe('on an empty start', () => {
     expect(output).toMatch(/^FATA\[\d{4}\] .*\ncode 1$/m);
   });
 
+  it("fails on a label that a kubelet can't set", async () => {
+    expect(await type('k3d cluster create -a1 --k3s-node-label node-role.kubernetes.io/worker=@agent:0')).toMatch(
+      /^FATA.*unknown 'kubernetes.io'.*kubectl label node k3d-k3s-default-agent-0 node-role/s,
+    );
+  });
+
   it('creates the nodes, the context and the addons', async () => {
     const output = await type(
-      'k3d cluster create fen --api-port 6550 -p 8081:80@loadbalancer -p 8082:30080@agent:0 -a1',
+      'k3d cluster create fen --api-port 6550 -p 8081:80@loadbalancer -p 8082:30080@agent:0 -p 127.0.0.1:8084:30080 -a1',
     );
     expect(output).toMatch(/not k3s[^]*INFO\[\d{4}\] Cluster 'fen' created successfully!/);
     expect(await type('kubectl get nodes')).toMatch(/k3d-fen-agent-0 +Ready[^]*k3d-fen-server-0 +Ready/);
@@ -61,6 +71,13 @@ describe('on an empty start', () => {
     await eventually('curl -s localhost:8082', NGINX);
     await eventually('kubectl get ingress web', /traefik +\* +172.19.0.3,172.19.0.4/);
     await eventually('kubectl top nodes', 'k3d-fen-agent-0');
+  });
+
+  it('reaches the laptop from a Pod, except on a port that is bound to 127.0.0.1', async () => {
+    const get = (port: number) => type(`kubectl exec deploy/web -- curl -sSm 3 host.k3d.internal:${port}`);
+    expect(await get(8082)).toContain(NGINX);
+    expect(await get(8084)).toContain('curl: (7)');
+    expect(await type('curl -s localhost:8084')).toContain(NGINX);
   });
 
   it('leaves a LoadBalancer Service pending until its port is free', async () => {
@@ -105,11 +122,11 @@ options:
     nodeLabels: [{ label: tier=front, nodeFilters: ['agent:0'] }]
 `,
     );
-    expect(await type('NAME=bog k3d cluster create -c k3d.yaml -a1 -p 81-83:30001-30003@agent:0')).toContain(
-      'does not simulate the field network',
+    expect(await type('NAME=bog k3d cluster create -c k3d.yaml -a1 -p 81-83:30001-30003@agent:0')).toMatch(
+      /does not simulate the field network.*run v1.36.3 instead of v1.36.1/s,
     );
     expect(await type('kubectl get nodes -l tier=front --no-headers')).toMatch(/^k3d-bog-agent-0 .* v1.36.\d+\n?$/);
-    expect(await type('docker ps')).toContain('127.0.0.1:81-83->30001-30003/tcp, ');
+    expect(await type('docker ps')).toContain('0.0.0.0:81-83->30001-30003/tcp, ');
     expect(await type('k3d cluster list')).toMatch(/^bog +1\/1 +1\/1/m);
     const deployments = await type('kubectl get deployments -n kube-system');
     expect(deployments).toContain('metrics-server');

@@ -8,14 +8,24 @@ export interface NodeConfig {
   readonly role?: string;
   readonly image?: string;
   readonly labels?: Readonly<Record<string, unknown>>;
-  readonly extraPortMappings?: readonly { containerPort?: number; hostPort?: number; protocol?: string }[];
+  readonly extraPortMappings?: readonly {
+    containerPort?: number;
+    hostPort?: number;
+    listenAddress?: string;
+    protocol?: string;
+  }[];
   readonly kubeadmConfigPatches?: readonly string[];
 }
 
 export interface Config {
   readonly name?: string;
   readonly nodes?: readonly NodeConfig[];
-  readonly networking?: { apiServerPort?: number; podSubnet?: string; disableDefaultCNI?: boolean };
+  readonly networking?: {
+    apiServerAddress?: string;
+    apiServerPort?: number;
+    podSubnet?: string;
+    disableDefaultCNI?: boolean;
+  };
 }
 
 const API_VERSION = 'kind.x-k8s.io/v1alpha4';

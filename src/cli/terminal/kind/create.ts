@@ -7,8 +7,9 @@ import { warnOfMissing } from '../../../unix/commands/refuse.ts';
 import { readAll } from '../../../unix/pipe.ts';
 import { EngineError } from '../local-clusters/engine.ts';
 import { addContext } from '../local-clusters/kubeconfig.ts';
+import { labelRefusal } from '../local-clusters/node-labels.ts';
 import { useReadyMade } from '../local-clusters/ready-made.ts';
-import { parseVersion } from '../local-clusters/version.ts';
+import { imageTag, noteOtherPatch, parseVersion } from '../local-clusters/version.ts';
 import { kubectlOutput, waitForApi, waitForNodes } from '../local-clusters/wait.ts';
 import { localPathObjects } from '../samples/local-path.ts';
 import { clusterName, type Call } from './call.ts';
@@ -56,7 +57,11 @@ function describeCluster(call: Call, config: Config, ignored: Set<string>): Loca
       image: (call.option('image') || entry.image || defaultImage(call)).replace(/@.*/, ''),
       labels: labelsOf(entry, ignored),
       taints: role === 'worker' || entries.length === 1 ? [] : ['node-role.kubernetes.io/control-plane:NoSchedule'],
-      ports: tcp.map((port) => ({ hostPort: hostPort(port.hostPort), containerPort: port.containerPort ?? 0 })),
+      ports: tcp.map((port) => ({
+        ...(port.listenAddress && { hostIp: port.listenAddress }),
+        hostPort: hostPort(port.hostPort),
+        containerPort: port.containerPort ?? 0,
+      })),
     };
   });
   const ip = `${DOCKER_NETWORKS.kind}.${nodes.length + 2}`;
@@ -68,6 +73,7 @@ function describeCluster(call: Call, config: Config, ignored: Set<string>): Loca
     nodes: nodes.toSorted((a, b) => Number(a.role === 'worker') - Number(b.role === 'worker')),
     ...(hasBalancer && { balancer: { name: `${name}-external-load-balancer`, ip, image: `kindest/haproxy:${BUILD}` } }),
     ...(networking.podSubnet && { podCidr: networking.podSubnet }),
+    apiHostIp: networking.apiServerAddress || '127.0.0.1',
     apiHostPort: hostPort(networking.apiServerPort),
     hasKindnet: networking.disableDefaultCNI !== true,
     dnsReplicas: 2,
@@ -79,7 +85,7 @@ const defaultImage = ({ task }: Call): string => `kindest/node:${packageRelease(
 /** Gives all nodes the release that stands for their images. */
 function withVersion(cluster: LocalCluster): LocalCluster {
   const [version = cluster.version, other] = new Set(
-    cluster.nodes.map(({ image }) => parseVersion(/:([^:/]+)$/.exec(image)?.[1] ?? image)),
+    cluster.nodes.map(({ image }) => parseVersion(imageTag(image) ?? image)),
   );
   if (other !== undefined) throw new EngineError('Kubarium does not simulate kind nodes with different versions.');
   const image = `kindest/node:${RELEASES[version].gitVersion}`;
@@ -90,10 +96,17 @@ export async function create(call: Call): Promise<number> {
   const { task, engine, log, option } = call;
   if (!call.laptop.isEmptyStart) return createReadyMade(call);
   const ignored = new Set<string>();
-  const cluster = withVersion(describeCluster(call, await readConfig(call, ignored), ignored));
+  const described = describeCluster(call, await readConfig(call, ignored), ignored);
+  const cluster = withVersion(described);
   if (engine.cluster?.tool === 'kind' && engine.cluster.name === cluster.name)
     throw new EngineError(`node(s) already exist for a cluster with the name "${cluster.name}"`);
   engine.checkRoom();
+  const refusal = labelRefusal(cluster);
+  if (refusal)
+    throw new EngineError(
+      `failed to ${refusal.node === cluster.nodes[0] ? 'init' : 'join'} node with kubeadm: ${refusal.text}`,
+    );
+  for (const tag of new Set(described.nodes.map(({ image }) => imageTag(image)))) await noteOtherPatch(task, tag);
   for (const setting of ignored) await warnOfMissing(task, `the setting "${setting}"`);
   await log(`Creating cluster "${cluster.name}" ...`);
   await provision(call, cluster);

@@ -177,9 +177,9 @@ export class Engine {
     for (const { name, ip, ports = [] } of containers) {
       // Real clients enter through the laptop's own API port.
       const forClients = isEndpoint(cluster, ip) ? [{ hostPort: Ports.apiserver, containerPort: Ports.apiserver }] : [];
-      const published = [...ports, ...forClients].map(({ hostPort, containerPort }) => ({
-        hostPort,
-        to: [`${ip}:${containerPort}`],
+      const published = [...ports, ...forClients].map((mapping) => ({
+        ...mapping,
+        to: [`${ip}:${mapping.containerPort}`],
       }));
       this.#ports.publish(name, published);
     }
@@ -217,8 +217,8 @@ const hostPortsOf = ({ ports = [] }: Container): number[] => ports.map(({ hostPo
 
 /** The container in front of the API also has the API's port on localhost. */
 function containersOf(cluster: LocalCluster): Container[] {
-  const { nodes, balancer, apiHostPort } = cluster;
-  const api = apiHostPort === undefined ? [] : [{ hostPort: apiHostPort, containerPort: Ports.apiserver }];
+  const { nodes, balancer, apiHostPort: hostPort, apiHostIp: hostIp } = cluster;
+  const api = hostPort === undefined ? [] : [{ ...(hostIp && { hostIp }), hostPort, containerPort: Ports.apiserver }];
   const all = [
     ...nodes.map((node) => ({ ...node, machine: node.name })),
     ...(balancer ? [{ ...balancer, machine: 'balancer' }] : []),

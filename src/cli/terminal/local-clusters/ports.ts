@@ -1,6 +1,8 @@
 import type { Address, Cancel, Env, Rule } from '../../../sim/env.ts';
 
 export interface PublishedPort {
+  /** 127.0.0.1 keeps other machines out. Any other address counts as all of the laptop's. */
+  readonly hostIp?: string;
   readonly hostPort: number;
   /** New connections go to a random one of these. */
   readonly to: readonly Address[];
@@ -58,10 +60,11 @@ export class PublishedPorts {
   }
 }
 
-const dnatRules = ({ hostPort, to }: PublishedPort): Rule[] =>
+const dnatRules = ({ hostIp, hostPort, to }: PublishedPort): Rule[] =>
   to.map((address, index) => ({
     match: {
       protocol: 'tcp',
+      ...(hostIp === '127.0.0.1' && { destination: '127.0.0.1/32' }),
       destinationPort: hostPort,
       ...(index < to.length - 1 && { probability: Math.round(0x8000_0000 / (to.length - index)) }),
     },

@@ -1,12 +1,24 @@
 // minikube's addons. Like upstream, it installs and removes them with kubectl.
 import { MINIKUBE_PROVISIONER } from '../../../api/protocols/cloud.ts';
 import { DEFAULT_CLASS } from '../../../api/storage.ts';
+import { SECOND } from '../../../sim/env.ts';
 import { refuse } from '../../../unix/commands/refuse.ts';
 import { ingressNginxYaml } from '../samples/ingress-nginx.ts';
 import { metricsServerObjects } from '../samples/metrics-server.ts';
-import { exiting, kubectl, loadProfile, remember, runningNodes, runningProfile, say, table } from './call.ts';
+import {
+  exiting,
+  ignoreExit,
+  kubectl,
+  loadProfile,
+  remember,
+  runningNodes,
+  runningProfile,
+  say,
+  table,
+} from './call.ts';
 import { usageError, type Call, type Verb } from './call.ts';
 import { MINIKUBE_HOME } from './config.ts';
+import { ingressAdmissionYaml } from './ingress-admission.ts';
 
 const STORAGE_CLASS = `apiVersion: storage.k8s.io/v1
 kind: StorageClass
@@ -44,7 +56,7 @@ spec:
 const MANIFESTS: Readonly<Record<string, (node: string) => string | undefined>> = {
   dashboard: () => undefined,
   'default-storageclass': () => STORAGE_CLASS,
-  ingress: (node) => ingressNginxYaml('baremetal', node, { isAddon: true }),
+  ingress: (node) => ingressNginxYaml('baremetal', node, { isAddon: true }) + ingressAdmissionYaml(node),
   'metrics-server': () => JSON.stringify({ apiVersion: 'v1', kind: 'List', items: metricsServerObjects() }),
   'storage-provisioner': () => STORAGE_PROVISIONER,
 };
@@ -71,9 +83,27 @@ export async function applyAddon(call: Call, name: string, node: string, isEnabl
 export async function installAddon(call: Call, name: string): Promise<void> {
   if (name === 'dashboard') await say(call, "💡  In Kubarium, the page's Dashboard tab replaces this addon's Pods.");
   await applyAddon(call, name, call.profile);
-  if (name !== 'ingress') return;
+  if (name === 'ingress') await verifyIngress(call);
+}
+
+const WEBHOOK_ATTEMPTS = 60;
+
+/** Every Ingress is rejected until the webhook answers. That can be after the rollout, whose status is out of date after a restart. */
+export async function verifyIngress(call: Call): Promise<void> {
   await say(call, '🔎  Verifying ingress addon...');
   await kubectl(call, 'rollout', 'status', 'deployment', '--namespace=ingress-nginx', '--timeout=6m');
+  const trial = [
+    'create',
+    'ingress',
+    'minikube-check',
+    '--default-backend=none:80',
+    '--dry-run=server',
+    '--namespace=ingress-nginx',
+  ];
+  for (let attempt = 0; attempt < WEBHOOK_ATTEMPTS; attempt++) {
+    if (await kubectl(call, ...trial).catch(ignoreExit)) return;
+    await call.task.sleep(SECOND);
+  }
 }
 
 export const addons: Verb = async (call) => {

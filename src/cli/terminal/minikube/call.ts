@@ -68,7 +68,7 @@ export const kubectl = ({ task, laptop, profile }: Call, ...args: readonly strin
 export const list = async <T>(call: Call, ...args: readonly string[]): Promise<readonly T[]> =>
   (JSON.parse(await kubectl(call, 'get', ...args, '-o', 'json')) as { items: T[] }).items;
 
-export const onNode = ({ task }: Call, node: string, ...argv: readonly string[]): Promise<string> =>
+export const onNode = ({ task }: Pick<Call, 'task'>, node: string, ...argv: readonly string[]): Promise<string> =>
   outputOf(task, ['ssh', '-n', node, ...argv]);
 
 /** For `catch`, where a failed command is an answer too. */

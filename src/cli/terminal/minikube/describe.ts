@@ -68,9 +68,17 @@ export function describeCluster(call: Call): Profile {
     nodes,
     ...(isHa && { balancer }),
     hasKindnet: flags.get('cni') !== 'false',
+    realOneIgnoresPolicies: ignoresPolicies(call, count),
     dnsReplicas: isHa ? 2 : 1,
     settings: { addons: ['default-storageclass', 'storage-provisioner'], isPaused: false },
   };
+}
+
+/** Models chooseDefault of pkg/minikube/cni: a single node with the default runtime, Docker, gets the bridge plugin. */
+function ignoresPolicies(call: Call, nodeCount: number): boolean {
+  const cni = call.flags.get('cni') ?? 'auto';
+  if (cni !== 'auto') return cni === 'bridge' || cni === 'flannel';
+  return nodeCount === 1 && (setting(call, 'container-runtime') ?? 'docker') === 'docker';
 }
 
 export function requestedVersion(call: Call): MinorVersion | undefined {
@@ -102,8 +110,9 @@ function parseMemory(text: string): number {
 
 /** `[IP:][HOST_PORT:]PORT[/tcp]` */
 function parsePorts(text: string): PortMapping {
-  const [, host, port] = /^(?:[\d.]{7,}:)?(?:(\d+):)?(\d+)(?:\/tcp)?$/.exec(text) ?? [];
+  const [, hostIp, host, port] = /^(?:([\d.]{7,}):)?(?:(\d+):)?(\d+)(?:\/tcp)?$/.exec(text) ?? [];
   const [hostPort, containerPort] = [Number(host ?? port), Number(port)];
-  if ([hostPort, containerPort].every((number) => number >= 1 && number <= 65535)) return { hostPort, containerPort };
+  if ([hostPort, containerPort].every((number) => number >= 1 && number <= 65535))
+    return { ...(hostIp && { hostIp }), hostPort, containerPort };
   throw usageError(`Sorry, one of the ports provided with --ports flag is not valid: ${text}. Use HOST_PORT:PORT.`);
 }

@@ -5,10 +5,12 @@ import type { Pod } from '../../../api/types.gen.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { warnOfMissing } from '../../../unix/commands/refuse.ts';
 import { addContext, removeContext } from '../local-clusters/kubeconfig.ts';
+import { noteOtherPatch } from '../local-clusters/version.ts';
 import { waitForApi, waitForNodes } from '../local-clusters/wait.ts';
 import { installAddon, isSimulatedAddon } from './addons.ts';
 import { Exit, exiting, findProfile, isPaused, list, loadProfile, onNode, remember, runningNodes } from './call.ts';
 import { runningProfile, say, VERSION, warn, type Call, type Profile, type Verb } from './call.ts';
+import { copyAuthority, copyClientPair, profileFolder } from './certificates.ts';
 import { MINIKUBE_HOME, readConfig, setting, writeConfig } from './config.ts';
 import { BASE_IMAGE_TAG, describeCluster, requestedSize, requestedVersion, WHOLE_MACHINE } from './describe.ts';
 
@@ -37,10 +39,14 @@ export const start: Verb = async (call) => {
   const version = requestedVersion(call) ?? cluster.version;
   if (version !== cluster.version)
     throw new Exit(2, `❌  Kubarium can't change the version of an existing cluster. Run minikube delete first.`);
+  await noteOtherPatch(task, setting(call, 'kubernetes-version'));
   await (existing === undefined ? create(call, cluster) : restart(call, cluster));
   await say(call, `📦  Preparing Kubernetes ${RELEASES[version].gitVersion} on containerd ...`);
-  addContext(task, await engine.kubeconfig(task));
+  const kubeconfig = await engine.kubeconfig(task);
+  addContext(task, kubeconfig);
+  copyClientPair(call, kubeconfig);
   await mustFinish('apiserver', waitForApi(task, engine));
+  await copyAuthority(call, profile);
   if (existing === undefined && cluster.hasKindnet)
     await say(call, '🔗  Configuring CNI (Container Networking Interface) ...');
   await say(call, '🔎  Verifying Kubernetes components...');
@@ -143,6 +149,7 @@ export const remove: Verb = async (given) => {
     for (const { name } of cluster.nodes) await say(call, `🔥  Deleting container "${name}" ...`);
     (await call.laptop.engine()).remove();
     removeContext(task, cluster);
+    if (task.fs.kind(profileFolder(call)) !== undefined) task.fs.remove(profileFolder(call));
     if (readConfig(task)['profile'] === profile) writeConfig(task, 'profile', undefined);
   } else if (!isAll) await task.printError(`🙄  "${profile}" profile does not exist, trying anyways.\n`);
   if (cluster !== undefined || !isAll) await say(call, `💀  Removed all traces of the "${profile}" cluster.`);

@@ -16,6 +16,12 @@ metadata: { name: notes }
 spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }
 `;
 
+const POLICY = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: closed }
+spec: { podSelector: { matchLabels: { app: none } } }
+`;
+
 describe('one cluster from start to delete', () => {
   let cluster: Cluster;
   const type = (line: string): Promise<string> => cluster.type(line);
@@ -32,6 +38,10 @@ describe('one cluster from start to delete', () => {
     expect(await type(`${line}; echo $?`)).toMatch(expected);
   });
 
+  it('begins its advice for docker run with a cluster', async () => {
+    expect(await type('docker run -p 80:80 nginx')).toMatch(/\n {2}minikube start\n {2}kubectl run /);
+  });
+
   it('creates the node that the options and the config describe', async () => {
     await type('minikube config set memory 3g; minikube config set driver virtualbox');
     const output = await type('minikube start --cpus=2 --cni calico --ports 8081:30080 --addons ingress,metallb');
@@ -45,6 +55,54 @@ describe('one cluster from start to delete', () => {
       'Running Running Running 0\n',
     );
     expect(await type('minikube start -p second')).toContain('one cluster at a time');
+  });
+
+  it("rejects an Ingress with another one's host and path", async () => {
+    const create = (name: string) => type(`kubectl create ingress ${name} --rule=fen.test/=web:80; sleep 1`);
+    expect(await create('first')).toContain('created');
+    expect(await create('second')).toMatch(
+      /validate.nginx.ingress.kubernetes.io.*already defined in ingress default\/first/,
+    );
+    await type('kubectl delete ingress first');
+  });
+
+  it("signs a user's certificate with the authority in ~/.minikube", async () => {
+    await type('openssl genrsa -out ann.key 2048; openssl req -new -key ann.key -out ann.csr -subj /CN=ann');
+    await type(
+      'openssl x509 -req -in ann.csr -CA ~/.minikube/ca.crt -CAkey ~/.minikube/ca.key -CAcreateserial -out ann.crt',
+    );
+    await type('kubectl config set-credentials ann --client-certificate=ann.crt --client-key=ann.key');
+    expect(await type('kubectl --user=ann get pods')).toContain('User "ann" cannot list');
+    expect(await type('minikube ssh cat /var/lib/minikube/certs/ca.crt | diff - ~/.minikube/ca.crt; echo $?')).toBe(
+      '0\n',
+    );
+    const pair = '--cert ~/.minikube/profiles/minikube/client.crt --key ~/.minikube/profiles/minikube/client.key';
+    expect(await type(`curl -sS --cacert ~/.minikube/ca.crt ${pair} https://192.168.49.2:6443/api/v1/nodes`)).toContain(
+      'NodeList',
+    );
+  });
+
+  it('gives the laptop a name on the node and in Pods', async () => {
+    expect(await type('minikube ssh -- ping -c1 host.minikube.internal')).toContain('192.168.49.1');
+    await type('kubectl run look --image=busybox --restart=Never -- nslookup host.minikube.internal; sleep 8');
+    expect(await type('kubectl logs look')).toContain('Address: 192.168.49.1');
+  });
+
+  it('has no hint about NetworkPolicies with Calico', async () => {
+    await cluster.save('policy.yaml', POLICY);
+    expect(await type('kubectl apply -f policy.yaml; kubectl delete -f policy.yaml')).not.toContain('hint');
+  });
+
+  it("uses the node's images after docker-env", async () => {
+    const onNode = (line: string) => type(`(eval $(minikube docker-env); ${line})`);
+    await type('echo FROM busybox | docker build -t early -');
+    await onNode(
+      'echo FROM busybox | docker build -t one -t two -; docker tag one three; docker pull redis:7; docker rmi one',
+    );
+    const names = (await onNode('docker images')).match(/^\S+/gm);
+    expect(names).toEqual(expect.arrayContaining(['registry.k8s.io/kube-apiserver', 'two', 'three', 'redis']));
+    expect(names).not.toContain('early');
+    expect(names).not.toContain('one');
   });
 
   it('serves a built image through a node port and a mapped port', async () => {
@@ -103,12 +161,15 @@ describe('one cluster from start to delete', () => {
     await type('kubectl apply -f claim.yaml; kubectl wait pvc/notes --for=jsonpath={.status.phase}=Bound');
     const file = '$(kubectl get pv -o jsonpath={..hostPath.path})/word';
     await type(`minikube ssh "echo kept > ${file}"`);
+    await type(`minikube ssh 'mkdir /tmp/data; echo lost > /tmp/data/word; ln -s /etc /tmp/link'`);
     await type('minikube addons disable ingress');
     await type('minikube tunnel > /dev/null & sleep 5');
     expect(await type('minikube stop > /dev/null; minikube status; echo $?')).toMatch(/host: Stopped.*7/s);
     await type('minikube addons enable metrics-server; minikube start');
     expect(await type('pgrep minikube')).not.toMatch(/^\d+$/m);
     expect(await type(`minikube ssh cat ${file}`)).toBe('kept\n');
+    expect(await type('minikube ssh ls /tmp')).toBe('hostpath-provisioner\nhostpath_pv\n');
+    expect(await type('minikube ssh df /tmp')).toMatch(/^tmpfs /m);
     expect(await type('kubectl get deployments -A -o name')).toBe(
       'deployment.apps/moss\ndeployment.apps/coredns\ndeployment.apps/metrics-server\n',
     );
@@ -134,6 +195,13 @@ describe('one cluster from start to delete', () => {
       /^\n.*No minikube profile/,
     );
   });
+
+  it('says once that a plain minikube ignores NetworkPolicies', async () => {
+    expect(await type('minikube start --kubernetes-version=v1.36.1')).toContain('run v1.36.3 instead of v1.36.1');
+    expect(await type('kubectl apply -f policy.yaml --dry-run=server')).not.toContain('hint');
+    expect(await type('kubectl apply -f policy.yaml')).toContain('a real minikube with these options ignores them');
+    expect(await type('kubectl replace --force -f policy.yaml')).not.toContain('hint');
+  });
 });
 
 it('tunnels to a ready-made cluster, and never deletes it', async () => {
@@ -146,5 +214,7 @@ it('tunnels to a ready-made cluster, and never deletes it', async () => {
   await cluster.type('kill %1; sleep 1');
   expect(await cluster.type('minikube tunnel; sleep 5; curl -s 127.0.0.1:8090')).toContain('Welcome to nginx');
   expect(await cluster.type('pkill minikube; sleep 1; curl -sS 127.0.0.1:8090')).toContain('curl: (7)');
+  expect(await cluster.type('minikube start > /dev/null; ls ~/.minikube')).toMatch(/ca.crt\s+ca.key/);
+  expect(await cluster.type('(eval $(minikube docker-env); docker images)')).toContain('kube-proxy');
   expect(await cluster.type('minikube ssh hostname')).toMatch(/worker-1, one of 2 workers.*\nworker-1/);
 });

@@ -9,6 +9,7 @@ import { EngineError } from '../local-clusters/engine.ts';
 import { keepsReadyMade, useReadyMade } from '../local-clusters/ready-made.ts';
 import { addons, dashboard } from './addons.ts';
 import { COMMIT, Exit, say, VERSION, type Call, type Verb } from './call.ts';
+import { copyAuthority } from './certificates.ts';
 import { config, profile, readConfig } from './config.ts';
 import { dockerEnv, image } from './image.ts';
 import { pause, remove, start, stop, unpause } from './lifecycle.ts';
@@ -84,7 +85,9 @@ async function keepReadyMade(task: Task, laptop: Laptop): Promise<number | undef
   if (words[at] === 'stop' || words[at] === 'delete') return keepsReadyMade(task);
   if (words[at] !== 'start') return undefined;
   const expected = { tool: 'minikube', context: 'minikube', nodeNames: ['minikube'] } as const;
-  return useReadyMade(task, laptop, expected, [...words.slice(at), ...words.slice(0, at)]);
+  const code = await useReadyMade(task, laptop, expected, [...words.slice(at), ...words.slice(0, at)]);
+  if (code === 0) await copyAuthority({ task }, 'cp-1');
+  return code;
 }
 
 async function run(task: Task, laptop: Laptop): Promise<number> {

@@ -2,7 +2,7 @@
 import { isConditionTrue } from '../../../api/conditions.ts';
 import type { Node, Pod } from '../../../api/types.gen.ts';
 import { refuse } from '../../../unix/commands/refuse.ts';
-import { applyAddon, isRealAddon } from './addons.ts';
+import { applyAddon, isRealAddon, verifyIngress } from './addons.ts';
 import { Exit, kubectl, list, nodeNames, say, table, type Verb } from './call.ts';
 
 /** The namespace and name of each addon's Deployment. */
@@ -34,6 +34,7 @@ export const readyMadeAddons: Verb = async (call) => {
   if (target === undefined) return refuse(call.task, `the addon ${name}`);
   if (name === 'ingress') await applyAddon(call, name, node, verb === 'enable');
   else await kubectl(call, 'scale', 'deployment', ...target, `--replicas=${verb === 'enable' ? 1 : 0}`);
+  if (name === 'ingress' && verb === 'enable') await verifyIngress(call);
   await say(call, `The '${name}' addon is ${verb}d`);
 };
 

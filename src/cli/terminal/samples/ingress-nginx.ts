@@ -4,6 +4,15 @@ const LABELS = ['name: ingress-nginx', 'instance: ingress-nginx', 'component: co
 
 const ADDON_ARGS = `        - --watch-ingress-without-class=true
         - --tcp-services-configmap=$(POD_NAMESPACE)/tcp-services
+        - --validating-webhook=:8443
+        - --validating-webhook-certificate=/usr/local/certificates/cert
+        - --validating-webhook-key=/usr/local/certificates/key
+`;
+const WEBHOOK_PORT = '        - name: webhook\n          containerPort: 8443\n';
+const WEBHOOK_VOLUME = `        volumeMounts:
+        - { name: webhook-cert, mountPath: /usr/local/certificates/, readOnly: true }
+      volumes:
+      - { name: webhook-cert, secret: { secretName: ingress-nginx-admission } }
 `;
 
 function labels(indent: string, more: readonly string[] = []): string {
@@ -33,7 +42,8 @@ subjects:
 
 /**
  * The objects of ingress-nginx's deploy/static/provider/{baremetal,cloud}/deploy.yaml, without its admission webhook. `machine`: the
- * controller runs there and gets its ports 80 and 443, as in minikube. `isAddon`: it has the other settings of minikube's addon too.
+ * controller runs there and gets its ports 80 and 443, as in minikube. `isAddon`: it has the other settings of minikube's addon too, and
+ * serves the webhook that the addon installs.
  */
 export function ingressNginxYaml(provider: 'baremetal' | 'cloud', machine?: string, { isAddon = false } = {}): string {
   const isCloud = provider === 'cloud';
@@ -126,7 +136,7 @@ ${isAddon ? ADDON_ARGS : ''}        env:
           containerPort: 80
 ${machine === undefined ? '' : '          hostPort: 80\n'}        - name: https
           containerPort: 443
-${machine === undefined ? '' : '          hostPort: 443\n'}        lifecycle:
+${machine === undefined ? '' : '          hostPort: 443\n'}${isAddon ? WEBHOOK_PORT : ''}        lifecycle:
           preStop:
             exec:
               command: [/wait-shutdown]
@@ -156,6 +166,7 @@ ${machine === undefined ? '' : '          hostPort: 443\n'}        lifecycle:
           seccompProfile:
             type: RuntimeDefault
 `,
+    isAddon ? WEBHOOK_VOLUME : '',
     head('networking.k8s.io/v1', 'IngressClass', 'nginx'),
     isAddon ? '  annotations:\n    ingressclass.kubernetes.io/is-default-class: "true"\n' : '',
     'spec:\n  controller: k8s.io/ingress-nginx\n',
