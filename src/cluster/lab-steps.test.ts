@@ -33,6 +33,15 @@ it.each([
   ['KUBECONFIG=none kubectl cluster-info', /^E0101 .*\n\nTo further debug.*localhost:8080 was refused/s],
   ['for test in -e -d -r -x; do [ $test "" ] || echo -n no; done', /^(?:no){4}$/],
   ['rm -rf ""; mkdir -p ""; ls web.yaml', /^mkdir: .*No such file or directory\nweb.yaml\n$/],
+  [`echo '{"pond":7}' | jq`, /^ {2}"pond": 7$/m],
+  [`echo '[1]' | jq -c; jq`, /^\[1\]\nUsage:/],
+  ['make up', /^make: Kubarium does not simulate make\. Find the target in the Makefile[^\n]*\n$/],
+  [`sh -c 'runner=$(command -v java) || exit 1'`, /^hint: the command looked for java\. Kubarium does not simulate/],
+  [`sh -c 'which mvn > /dev/null'`, /^hint: the command looked for mvn/],
+  [`sh -c 'gradle build 2> /dev/null'`, /^hint: the command looked for gradle/],
+  ['command -v podman || echo none', /^none\n$/],
+  ['command -v frobnicate', /^$/],
+  ['docker run nginx', /nodes do:\n\n {2}kubectl run NAME/],
   ['realpath ""', /^realpath: .*No such file or directory\n$/],
 ])('answers %s', async (line, output) => expect(await cluster.type(line)).toMatch(output));
 
@@ -44,6 +53,42 @@ it("shows the bootcamp image's source, and restarts its container after crictl r
   const next = await cluster.type('sleep 20; ssh worker-1 crictl ps -q --name camp');
   expect(next).toMatch(/^\w{64}\n$/);
   expect(next).not.toContain(id);
+});
+
+it('enters the new Pod of a Deployment while the old one is terminating', async () => {
+  await cluster.type('kubectl create deployment wren --image=busybox -- sleep 3600; sleep 10');
+  await cluster.type('kubectl set env deployment/wren SONG=second; kubectl rollout status deployment/wren');
+  expect(await cluster.type('kubectl exec deployment/wren -- printenv SONG')).toBe('second\n');
+});
+
+it('names an address that works for a Service that Docker Desktop would publish on localhost', async () => {
+  await cluster.type('kubectl create namespace pond; kubectl create deployment newt -n pond --image=nginx');
+  await cluster.type('kubectl create service nodeport newt -n pond --tcp=80:80 --node-port=30417; sleep 15');
+  await cluster.type(
+    'kubectl expose deployment newt -n pond --name=wide --type=LoadBalancer --port=81 --target-port=80; sleep 3',
+  );
+  for (const line of ['open http://localhost:30417', 'curl -s 127.0.0.1:30417', 'wget -q localhost:81']) {
+    const [, address] = /^hint: Service .*\nUse (\S+), or run: kubectl/m.exec(await cluster.type(line)) ?? [];
+    expect(await cluster.type(`curl -sS ${address}`)).toContain('Welcome to nginx');
+  }
+  expect(await cluster.type('curl -s localhost:80')).toBe('');
+  const [, command] = /or run: (.*)/.exec(await cluster.type('curl -s localhost:30417')) ?? [];
+  const output = await cluster.type(`${command} & curl -s --retry 3 --retry-all-errors localhost:30417; sleep 1`);
+  expect(output).toContain('Welcome to nginx');
+  expect(output).not.toContain('hint');
+  await cluster.type('kill %1');
+});
+
+it.each([
+  ['python:3.12', true],
+  ['node:22-bookworm', true],
+  ['golang:1.25', true],
+  ['python:3.12-slim-bookworm', false],
+  ['node:lts-alpine', false],
+  ['golang:alpine', false],
+])('knows whether %s has git', async (image, hasGit) => {
+  const built = await cluster.type(`printf 'FROM ${image}\\nRUN git --version' | docker build -`);
+  expect(built).toContain(hasGit ? 'FINISHED' : 'git: not found');
 });
 
 it("follows a sheet for Codespaces that uses docker on minikube's node", async () => {

@@ -68,3 +68,44 @@ it('says what the checks of a stand-in are worth', async () => {
   expect(await check('http://absent/ping')).toMatch(/port 80 of absent.*code 1/s);
   expect(await check('https://kubernetes/ping')).toMatch(/port 443 of kubernetes: open.*code 0/s);
 });
+
+it('ends a stand-in in a Job or an init container, unless it starts a server', async () => {
+  const spec = {
+    initContainers: [
+      { name: 'once', image: 'wood/yew:1' },
+      { name: 'beside', image: 'wood/yew:1', restartPolicy: 'Always' },
+    ],
+  };
+  await cluster.type(`kubectl run holly --image=nginx --overrides='${JSON.stringify({ spec })}'`);
+  await cluster.type(
+    'kubectl create job count --image=wood/yew:1; kubectl create job serve --image=wood/yew:1 -- app serve',
+  );
+  expect(await cluster.type('sleep 20; kubectl get jobs')).toMatch(/count +Complete.*serve +Running/s);
+  expect(await cluster.type('kubectl logs job/count')).toContain('A stand-in does nothing and ends.');
+  expect(await cluster.type('kubectl get pod holly')).toMatch(/2\/2 +Running +0 /);
+});
+
+it.each([
+  [
+    'may never be pulled',
+    'vole',
+    'vole --image-pull-policy=Never',
+    /vole:latest is on the laptop, but not on the Pod's node/,
+  ],
+  ['is a new tag of a pushed one', 'ann/ash:3', 'ann/ash:3', /ann\/ash:3 isn't in a registry/],
+  ['has another tag', 'mole:2', 'mole', /the laptop has mole:2, but not mole:latest/],
+])('gives a hint for a built image that %s', async (_, tag, image, hint) => {
+  await cluster.type(`echo FROM nginx | docker build -q -t ${tag} -`);
+  const name = tag.replace(/\W/g, '-');
+  expect(await cluster.type(`kubectl run ${name} --image=${image}; sleep 5; kubectl get pod ${name}`)).toMatch(hint);
+});
+
+it("makes no stand-in for the laptop's own images", async () => {
+  await cluster.type('echo FROM nginx | docker build -q -t ann/early:1 -; stand-in --all');
+  await cluster.type('echo FROM nginx | docker build -q -t otter:2 -t ann/otter:2 -; docker tag otter:2 ann/tagged');
+  for (const image of ['ann/early:1', 'otter:2', 'otter', 'ann/otter:2', 'ann/tagged'])
+    expect(await cluster.type(`docker pull ${image}`)).toContain('pull access denied');
+  expect(await cluster.type('docker pull ann/otter:1')).toContain('a stand-in replaces the real program');
+  const output = await cluster.type('kubectl run otter --image=otter:2; sleep 5; kubectl get pod otter');
+  expect(output).toMatch(/ErrImagePull|ImagePullBackOff/);
+});

@@ -1,5 +1,6 @@
 // Built-in programs have no files. These functions let cp, mv, rm, chmod and which treat them as if they had.
 import { removedProgramMark } from '../sim/services.ts';
+import { reportMissing } from './not-found.ts';
 import { compiledProgram, programIn } from './program-file.ts';
 import { builtInName, lookUp, type Task } from './task.ts';
 import { hasGnuTools } from './userland.ts';
@@ -52,6 +53,6 @@ export function programPath(
   commands = task.context.commands,
 ): string | undefined {
   const found = lookUp(commands, task.fs, word, task.cwd, { path: searchPath });
-  if ('error' in found) return undefined;
+  if ('error' in found) return void reportMissing(task, word);
   return found.file ?? (word.includes('/') ? word : `${hasGnuTools(task) ? '/usr' : ''}/bin/${word}`);
 }

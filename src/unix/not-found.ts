@@ -23,7 +23,7 @@ const CLUSTER_TOOLS = `aa-status ansible apparmor_parser argocd aws az cfssl cmc
 /** Lab sheets use these on the laptop. */
 const IMAGE_TOOLS = 'buildah devspace docker-compose garden ko okteto pack tilt';
 const DEVELOPER_TOOLS =
-  'brew choco code gh gradle helmfile java kompose mvn node npm scoop telepresence vagrant winget yarn';
+  'brew choco code gh gradle helmfile java javac just kompose mvn node npm scoop task telepresence vagrant winget yarn';
 /** The laptop lacks these. */
 const MACHINE_TOOLS = `apt apt-cache apt-get apt-mark conntrack containerd ctr dmesg dpkg etcdutl hostnamectl iptables journalctl kubeadm kubelet
   lsb_release lsns modprobe pstree runc service swapoff systemctl`;
@@ -44,7 +44,11 @@ const WAYS_OUT: readonly (readonly [names: string, advice: string])[] = [
   ['crond crontab', 'A CronJob runs commands on a schedule.'],
   ['crio nerdctl', 'Machines run containerd, and crictl shows its containers and images.'],
   [IMAGE_TOOLS, 'Build the images with docker build, and deploy them with kubectl apply.'],
-  ['gradle java mvn node npm yarn', "The laptop's docker builds images from a Dockerfile."],
+  ['gradle java javac mvn node npm yarn', "The laptop's docker builds images from a Dockerfile."],
+  ['make', 'Find the target in the Makefile, and type its commands yourself.'],
+  ['just', 'Find the recipe in the justfile, and type its commands yourself.'],
+  ['task', 'Find the task in Taskfile.yml, and type its commands yourself.'],
+  ['helmfile', 'Run helm install for each release in helmfile.yaml.'],
   ['code', 'Open a file with vim or nano.'],
   ['podman', "The laptop's docker builds images."],
   ['emacs sudoedit', 'Use vim or nano instead.'],
@@ -117,8 +121,15 @@ function missingProgram({ context }: Task, word: string): string | undefined {
 
 /** The error line for a program that wasn't found. `realError` is what the real system prints. */
 export function notFoundText(task: Task, word: string, realError: string): string {
-  const missing = missingProgram(task, word);
+  const missing = reportMissing(task, word);
   return `${missing === undefined ? realError : `${word}: ${missing}`}\n`;
+}
+
+/** Tells the terminal that a search for a program has failed, if the real system may have it. Returns the explanation. */
+export function reportMissing(task: Task, word: string): string | undefined {
+  const missing = missingProgram(task, word);
+  if (missing !== undefined) task.context.onMissingProgram?.(word, missing);
+  return missing;
 }
 
 const INSTALL_COMMAND =

@@ -17,22 +17,26 @@ import type { Laptop } from './laptop.ts';
 import { storedCluster } from './local-clusters/stored-cluster.ts';
 import type { TerminalRequest } from './messages.ts';
 
-/** The commands of one terminal on the laptop. */
-export function laptopCommands(laptop: Laptop): CommandTable {
+const POLICY_PATH = /^\/apis\/networking\.k8s\.io\/v1\/namespaces\/[^/]+\/networkpolicies\b/;
+
+/** The commands of one terminal on the laptop. `onNewPolicy`: kubectl or Helm has created a NetworkPolicy. */
+export function laptopCommands(laptop: Laptop, onNewPolicy: () => void): CommandTable {
   const installation: Installation = {
     server: laptop.server,
     configPath: LAPTOP_CONFIG,
     cache: laptop.cache,
-    intercept: (task, client) => {
-      const { trial } = laptop;
-      if (trial === undefined) return client;
-      const load = () => task.env.load(() => import('./edited-writes.ts'));
-      return {
-        raw: async (request, options) =>
-          (await load()).sendEdited(trial, task, request, (edited) => client.raw(edited, options)),
-        rawStream: (request, handlers) => client.rawStream(request, handlers),
-      };
-    },
+    intercept: (task, client) => ({
+      async raw(request, options) {
+        const { trial } = laptop;
+        const send = (edited = request) => client.raw(edited, options);
+        const edits = trial && (await task.env.load(() => import('./edited-writes.ts')));
+        const response = await (trial && edits ? edits.sendEdited(trial, task, request, send) : send());
+        if (response.status === 201 && POLICY_PATH.test(request.path) && !request.path.includes('dryRun='))
+          onNewPolicy();
+        return response;
+      },
+      rawStream: (request, handlers) => client.rawStream(request, handlers),
+    }),
   };
   const open = lateCommand(async () => (await import('./browser/open.ts')).open(laptop));
   const someNode = (readyMade = 'worker-1'): string =>

@@ -1,4 +1,3 @@
-import { SECOND, type Cancel } from '../../sim/env.ts';
 import type { EditorAnswer } from '../../unix/editor.ts';
 import { PacedOutput, SCREEN_BURST } from '../../unix/paced-output.ts';
 import { runInteractive } from '../../unix/shell/interactive.ts';
@@ -7,6 +6,7 @@ import type { Prompt, TerminalEvent } from '../../unix/terminal/messages.ts';
 import { Terminal } from '../../unix/terminal/terminal.ts';
 import { pasteHint } from '../text/paste-hint.ts';
 import { laptopCommands } from './commands.ts';
+import { Hints } from './hints/hints.ts';
 import { ETCD_PKI, HOME } from './home.ts';
 import type { Laptop } from './laptop.ts';
 import { INTERRUPTED, SETUP_SESSION, type TerminalOutput, type TerminalRequest } from './messages.ts';
@@ -21,16 +21,6 @@ const VARIABLES = new Map([
   ['ETCDCTL_KEY', `${ETCD_PKI}/healthcheck-client.key`],
 ]);
 
-/** How kubectl and docker show a failed pull, or a likely result of one. JSON and YAML don't match, because programs read them. */
-const FAILED_PULL =
-  / {2}(?:Init:)?(?:ErrImagePull|ImagePullBackOff|Failed to pull image)|is waiting to start: .*(?:pull image|be pulled)|container not found \(|timed out waiting for the condition|^Error response from daemon: (?:pull access|manifest for)/;
-/** `kubectl rollout status` waits for minutes without naming the cause. */
-const WAITING_FOR_ROLLOUT = /^Waiting for .*(?:roll ?out to finish|pods to be ready)/;
-const ROLLOUT_PATIENCE = 20 * SECOND;
-
-/** The images that a laptop's terminals have given a hint about. */
-const hintedImages = new WeakMap<Laptop, Set<string>>();
-
 /** One terminal tab. It starts a shell, and translates between that shell's terminal and the page. */
 export class ShellSession {
   readonly #laptop: Laptop;
@@ -42,12 +32,11 @@ export class ShellSession {
   #isEditing = false;
   /** The page draws the first prompt itself, unless it has opened the session. */
   #skipsPrompt = true;
-  readonly #shell: Task;
-  /** The messages that wait while the registry is asked about images, so that a hint comes before the prompt. */
-  #held: TerminalOutput[] | undefined;
-  #cancelRolloutHint: Cancel | undefined;
-  /** The hints for the running command. They are repeated if it clears the screen, as `watch` does. */
-  #hints = { all: '', erased: '' };
+  /** The output of hidden terminals decides scores, so they get no hints. */
+  readonly #hints: Hints | undefined;
+  /** The messages that wait while a hint is being looked up, so that it comes before the prompt. */
+  readonly #held: TerminalOutput[] = [];
+  #pendingHints = 0;
 
   constructor(laptop: Laptop, id: number, ended: () => void) {
     const { env, fs } = laptop;
@@ -55,14 +44,27 @@ export class ShellSession {
     this.#id = id;
     this.#output = new PacedOutput(env, SCREEN_BURST);
     const terminal = (this.#terminal = new Terminal(env, (event) => this.#output.afterwards(() => this.#show(event))));
-    // The output of hidden terminals decides scores, so they get no notes.
-    const commands = id < SETUP_SESSION ? withStandInReports(laptopCommands(laptop)) : laptopCommands(laptop);
-    const context: ContainerContext = { env, fs, hostname: env.host, commands, tasks: new Map(), nextPid: 2 };
+    const isHidden = id >= SETUP_SESSION;
+    // The output is paced, so the hints must learn of each event in the same order.
+    const tell = (event: (hints: Hints) => void): void =>
+      this.#output.afterwards(() => this.#hints && event(this.#hints));
+    const commands = laptopCommands(laptop, () => tell((hints) => hints.wrotePolicy()));
+    const context: ContainerContext = {
+      env,
+      fs,
+      hostname: env.host,
+      commands: isHidden ? commands : withStandInReports(commands),
+      tasks: new Map(),
+      nextPid: 2,
+      onMissingProgram: (name, explanation) => tell((hints) => hints.missedProgram(name, explanation)),
+      onRefused: (host, port) => tell((hints) => hints.refused(host, port)),
+    };
     const out = this.#output.sink((text) => this.#print(text));
     const streams = { stdin: terminal.foreground(() => undefined), stdout: out, stderr: out, tty: true, terminal };
-    const task = (this.#shell = new Task(context, { argv: ['bash'], vars: VARIABLES, cwd: HOME, ...streams }));
+    const task = new Task(context, { argv: ['bash'], vars: VARIABLES, cwd: HOME, ...streams });
+    this.#hints = isHidden ? undefined : new Hints(laptop, task, (lookUp) => this.#showHint(lookUp));
     // A student's aliases must not change the hidden commands that set up and score a task.
-    const options = { rewrite: faultWords, skipsBashrc: id >= SETUP_SESSION };
+    const options = { rewrite: faultWords, skipsBashrc: isHidden };
     env.spawn(async () => {
       await runTask(task, () => runInteractive(task, terminal, 'bash', options));
       this.#output.discard();
@@ -110,31 +112,17 @@ export class ShellSession {
 
   #print(text: string): void {
     this.#send({ session: this.#id, kind: 'output', text });
-    if (this.#id >= SETUP_SESSION) return;
-    if (text.includes('\u001b[2J')) this.#hints.erased = this.#hints.all;
-    if (FAILED_PULL.test(text)) this.#hintAtImages();
-    else if (WAITING_FOR_ROLLOUT.test(text))
-      this.#cancelRolloutHint ??= this.#laptop.env.after(ROLLOUT_PATIENCE, () => this.#hintAtImages());
+    this.#hints?.printed(text);
   }
 
-  /** The hint goes straight to the screen, so the command's streams, exit code and timing stay the same. */
-  #hintAtImages(): void {
-    if (this.#held !== undefined) return;
-    const held: TerminalOutput[] = (this.#held = []);
-    const { env } = this.#laptop;
-    const hints = this.#hints;
-    const hinted = hintedImages.get(this.#laptop) ?? new Set();
-    hintedImages.set(this.#laptop, hinted);
-    env.spawn(async () => {
-      const { imageHints } = await env.load(() => import('./image-hints.ts'));
-      const fresh = await imageHints(this.#shell, hinted);
-      const text = hints.erased + fresh;
-      hints.all += fresh;
-      hints.erased = '';
+  #showHint(lookUp: () => Promise<string>): void {
+    this.#pendingHints++;
+    this.#laptop.env.spawn(async () => {
+      const text = await lookUp();
+      const held = this.#held;
       const prompt = held.findIndex(({ kind }) => kind !== 'output');
       if (text !== '') held.splice(prompt < 0 ? held.length : prompt, 0, { session: this.#id, kind: 'output', text });
-      this.#held = undefined;
-      for (const message of held) this.#send(message);
+      if (--this.#pendingHints === 0) for (const message of held.splice(0)) this.#send(message);
     });
   }
 
@@ -156,13 +144,10 @@ export class ShellSession {
   }
 
   #commandEnded({ line, status, nested }: Extract<TerminalEvent, { kind: 'end' }>): void {
-    this.#cancelRolloutHint?.();
-    this.#cancelRolloutHint = undefined;
-    this.#hints = { all: '', erased: '' };
     // The editor's command has died, for example with its ssh connection.
     if (this.#isEditing && !/&\s*$/.test(line)) this.answered({});
     this.#laptop.env.trace({ type: 'command.end', session: this.#id, line, status, ...(nested && { nested }) });
-    const hint = pasteHint(line, status);
+    const hint = pasteHint(line, status) + (this.#hints?.commandEnded(status) ?? '');
     if (hint !== '') this.#send({ session: this.#id, kind: 'output', text: hint });
   }
 
@@ -174,7 +159,7 @@ export class ShellSession {
   }
 
   #send(message: TerminalOutput): void {
-    if (this.#held === undefined) this.#laptop.env.print(`${JSON.stringify(message)}\n`);
+    if (this.#pendingHints === 0) this.#laptop.env.print(`${JSON.stringify(message)}\n`);
     else this.#held.push(message);
   }
 }

@@ -3,7 +3,7 @@ import { hostHeader, type Url } from '../../lib/url.ts';
 import type { ConnectOptions, Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
 import { NOTE_HEADER } from '../../sim/net/downloads.ts';
-import { schemeOf, type HttpResponse } from '../../sim/net/http.ts';
+import { RpcFailure, schemeOf, type HttpResponse } from '../../sim/net/http.ts';
 import type { Task } from '../task.ts';
 
 export interface Fetch {
@@ -37,6 +37,9 @@ export async function fetchUrl(task: Task, fetch: Fetch): Promise<HttpResponse> 
     const answer = await task.wait(client.request({ method: fetch.method, path: url.path, headers, body: fetch.body }));
     fetch.seen?.(client.certificate);
     return answer;
+  } catch (error) {
+    if (error instanceof RpcFailure && error.reason === 'refused') task.context.onRefused?.(fetch.ip, url.port);
+    throw error;
   } finally {
     client.close();
   }

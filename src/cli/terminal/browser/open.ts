@@ -48,6 +48,8 @@ export const open =
       return 0;
     }
     await task.printError(`${task.name}: ${loaded.url}: ${explain(result)}\n`);
+    const failed = parseTyped(loaded.url);
+    if (failed && result.reason === 'refused') task.context.onRefused?.(failed.host, failed.port);
     const typed = parseTyped(url);
     const wasRedirected = typed !== undefined && formatAddress(typed) !== loaded.url;
     return wasRedirected || AFTER_RESPONSE.includes(result.reason) ? 0 : 1;

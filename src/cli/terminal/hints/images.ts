@@ -1,0 +1,67 @@
+// Tells a user who only watches the terminal what to do about an image that a node can't get.
+import { UNKNOWN_IMAGES_PATH } from '../../../api/build.ts';
+import { registryAddress } from '../../../api/ports.ts';
+import type { Pod } from '../../../api/types.gen.ts';
+import { SECOND } from '../../../sim/env.ts';
+import { createHttpClient } from '../../../sim/net/http-client.ts';
+import { RpcFailure } from '../../../sim/net/http.ts';
+import type { Task } from '../../../unix/task.ts';
+import { fullName, isOwn, localImages, shortName, standInHint, type LocalImage } from '../docker/local-images.ts';
+import { listObjects } from './list-objects.ts';
+
+const PENDING_PODS = '/api/v1/pods?fieldSelector=status.phase%3DPending&limit=100';
+/** containerd's messages, which tell a missing image from an unreachable registry. */
+const NOT_IN_REGISTRY = /: not found$|: pull access denied/;
+const LOAD_COMMANDS = 'minikube image load, kind load docker-image or k3d image import';
+
+/** `unknown`: Kubarium lacks the whole repository. `no-tag`: it only lacks this tag. `never`: the Pod forbids a pull. */
+type Failure = 'unknown' | 'no-tag' | 'never';
+
+/** The hints that aren't in `hinted` yet. */
+export async function imageHints(shell: Task, hinted: Set<string>): Promise<string> {
+  const local = localImages(shell);
+  const unknown = (await unknownImages(shell)).map((name) => [name, 'unknown'] as const);
+  const failures = [...unknown, ...(local.length === 0 ? [] : await failuresInPods(shell))];
+  const hints = new Set(failures.map(([name, failure]) => hintFor(name, failure, local)));
+  const fresh = [...hints].filter((hint) => !hinted.has(hint));
+  for (const hint of fresh) hinted.add(hint);
+  return fresh.join('');
+}
+
+const familiar = (name: string): string => name.replace(/^docker\.io\/(?:library\/)?/, '');
+
+function hintFor(name: string, failure: Failure, local: readonly LocalImage[]): string {
+  const image = familiar(name);
+  if (local.some((each) => each.name === name))
+    return failure === 'never'
+      ? `hint: the image ${image} is on the laptop, but not on the Pod's node. Load it into the cluster\nwith ${LOAD_COMMANDS}.\n`
+      : `hint: the image ${image} isn't in a registry. Push it, or load it into the cluster\nwith ${LOAD_COMMANDS}.\nA loaded image needs imagePullPolicy: IfNotPresent, but :latest defaults to Always.\n`;
+  const other = local.find((each) => isOwn(each) && shortName(each.name) === shortName(name));
+  const tagHint = other ? `hint: the laptop has ${familiar(other.name)}, but not ${image}. Check the tag.\n` : '';
+  return tagHint || (failure === 'unknown' ? standInHint(image) : '');
+}
+
+/** Only the registry can tell an unknown image from a wrong tag or a missing login. */
+async function unknownImages({ env }: Task): Promise<readonly string[]> {
+  const client = createHttpClient(env, registryAddress, { protocol: 'cloud', timeout: SECOND });
+  try {
+    return JSON.parse((await client.request({ method: 'GET', path: UNKNOWN_IMAGES_PATH })).body) as string[];
+  } catch (error) {
+    if (!(error instanceof RpcFailure)) throw error;
+    return [];
+  } finally {
+    client.close();
+  }
+}
+
+/** The failures that the registry doesn't list. */
+async function failuresInPods(shell: Task): Promise<(readonly [name: string, failure: Failure])[]> {
+  const statuses = (await listObjects<Pod>(shell, PENDING_PODS)).flatMap(({ status }) => [
+    ...(status?.initContainerStatuses ?? []),
+    ...(status?.containerStatuses ?? []),
+  ]);
+  return statuses.flatMap(({ image, state }): [string, Failure][] => {
+    if (state?.waiting?.reason === 'ErrImageNeverPull') return [[fullName(image), 'never']];
+    return NOT_IN_REGISTRY.test(state?.waiting?.message ?? '') ? [[fullName(image), 'no-tag']] : [];
+  });
+}

@@ -1,0 +1,34 @@
+// Guides for Docker Desktop open node ports and LoadBalancer Services on localhost, where other clusters don't publish them.
+import type { Service } from '../../../api/types.gen.ts';
+import type { MachineState } from '../../../sim/services.ts';
+import type { Task } from '../../../unix/task.ts';
+import type { Laptop } from '../laptop.ts';
+import { listObjects } from './list-objects.ts';
+
+const FIRST_UNPRIVILEGED_PORT = 1024;
+
+/** Names the ways to the Service that has this port. Empty: there is none, or something listens on localhost by now. */
+export async function localhostHint(shell: Task, { env, machines }: Laptop, port: number): Promise<string> {
+  const state = env.deferred<MachineState>();
+  env.services.inspect('', state.resolve);
+  if ((await state.promise).sockets.some((socket) => socket.port === port)) return '';
+  for (const { metadata, spec, status } of await listObjects<Service>(shell, '/api/v1/services')) {
+    const found = spec.ports?.find(
+      (each) => each.nodePort === port || (spec.type === 'LoadBalancer' && each.port === port),
+    );
+    if (found === undefined) continue;
+    const isNodePort = found.nodePort === port;
+    const externalIp = isNodePort ? undefined : status?.loadBalancer?.ingress?.[0]?.ip;
+    const [, nodeIp] =
+      Object.entries(machines).find(([name]) => name.startsWith('worker-')) ?? Object.entries(machines)[0] ?? [];
+    // With a local policy, only some nodes answer.
+    const hasNodeAddress = nodeIp && found.nodePort && spec.externalTrafficPolicy !== 'Local';
+    const nodeAddress = hasNodeAddress ? `${nodeIp}:${found.nodePort}` : undefined;
+    const address = externalIp ? `${externalIp}:${port}` : nodeAddress;
+    const localPort = port < FIRST_UNPRIVILEGED_PORT ? 8000 + port : port;
+    return `hint: Service ${metadata.name} has the ${isNodePort ? 'node port' : 'port'} ${port}, but this cluster doesn't publish it on localhost.
+${address ? `Use ${address}, or run` : 'Run'}: kubectl port-forward -n ${metadata.namespace} service/${metadata.name} ${localPort}:${found.port}
+`;
+  }
+  return '';
+}
