@@ -70,7 +70,7 @@ function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
 }
 
 /** Room that the card needs beside the pointer, in pixels. */
-const CARD = { width: 340, height: 220 };
+const CARD = { width: 340, height: 244 };
 
 function placeBeside({ x, y }: Pick<Drag, 'x' | 'y'>, pane: RefObject<HTMLElement | null>): CSSProperties {
   const { left = 0, top = 0, width = 0, height = 0 } = pane.current?.getBoundingClientRect() ?? {};
