@@ -101,6 +101,7 @@ export function createFakeClock(name = 'test', epoch: Micros = 1_763_817_600_000
     print: () => undefined,
     onSignal: () => undefined,
     onInput: () => undefined,
+    onError: () => undefined,
     exit: absent,
     listen: absent,
     datagrams: absent,

@@ -15,7 +15,7 @@ import { containerd, imagePrograms } from '../cluster/image-programs.ts';
 /**
  * Images on one machine without a cluster. Every container has its own address, and /etc/hosts knows its name. Commands:
  * `run NAME IMAGE [KEY=VALUE …] [-v VOLUME:PATH] [--command] [-- ARGUMENT …]`, `exec NAME COMMAND …` (or the command on the next line, for a shell),
- * `logs NAME`, `stop NAME` and `after 5s`. `run` also takes `--read-only`, `--user=UID`, `--only-caps=A,B` and `--empty-dirs=PATH,PATH`.
+ * `logs NAME`, `stop NAME` and `after 5s`. `run` also takes `--read-only`, `--user=UID`, `--memory=MIB`, `--only-caps=A,B` and `--empty-dirs=PATH,PATH`.
  * `try LINES IMAGE …` runs a container for ten seconds, with the next line as its shell command, and prints the end of its log and its state.
  */
 const docker: Program = (env) => {
@@ -46,7 +46,7 @@ const docker: Program = (env) => {
         .find((word) => word.startsWith(`${flag}=`))
         ?.slice(flag.length + 1)
         .split(',');
-    const [user, capabilities] = [listed('--user'), listed('--only-caps')];
+    const [user, capabilities, memory] = [listed('--user'), listed('--only-caps'), listed('--memory')];
     const emptyDirs = (listed('--empty-dirs') ?? []).map((containerPath, index) => {
       const hostPath = `/empty-dirs/${name}/${index}`;
       writeEntries(env.disk, hostPath, { '.': { mode: 0o777 } });
@@ -62,6 +62,7 @@ const docker: Program = (env) => {
       metadata: { name, attempt: 0 },
       logPath: '0.log',
       image,
+      ...(memory && { memoryLimit: Number(memory[0]) * 1024 * 1024 }),
       securityContext: {
         readonlyRootfs: options.includes('--read-only'),
         ...(user && { runAsUser: Number(user[0]) }),

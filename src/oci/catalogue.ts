@@ -16,8 +16,8 @@ export interface ImageCatalogue {
 export interface ImageContent {
   readonly commands: CommandTable;
   readonly files?: Readonly<Record<string, string>>;
-  /** The files that are different in one repository or version. */
-  readonly variantFiles?: (origin: string, version: string) => Readonly<Record<string, string>>;
+  /** The files that are different in one repository, version or distribution. */
+  readonly variantFiles?: (origin: string, version: string, distribution?: string) => Readonly<Record<string, string>>;
   /** The user of its server in /etc/passwd: `mysql:999`. */
   readonly account?: string;
   /** Commands that start a stand-in instead of a program. */
@@ -28,8 +28,9 @@ export function contentFiles(
   content: ImageContent | undefined,
   origin: string,
   version: string,
+  distribution: readonly [name: string, version: string] | undefined,
 ): Readonly<Record<string, string>> {
-  return { ...content?.files, ...content?.variantFiles?.(origin, version) };
+  return { ...content?.files, ...content?.variantFiles?.(origin, version, distribution?.[0]) };
 }
 
 export const originOf = ({ origin, repository }: Omit<ImageFamily, 'tags'>): string => origin ?? repository;

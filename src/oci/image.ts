@@ -16,6 +16,8 @@ export interface ImageFamily {
   readonly program: string;
   readonly tags: TagRule;
   readonly config: ImageConfig;
+  /** The settings that are different in a release. */
+  readonly configOf?: ((release: Release) => ImageConfig) | undefined;
   /** Tags that every node has from the start, as after kubeadm's pull. */
   readonly preloaded?: (release: KubernetesRelease) => readonly string[];
   /** The program is a component without a shell. true: it runs in its own Web Worker. */

@@ -61,15 +61,18 @@ export function findRelease(
 }
 
 /** The image's own arguments and variables. NGINX_VERSION and its like name the newest version in the catalogue. */
-function withRelease(family: ImageFamily, newest: string | undefined, { version, cmd, tags }: Release): ImageFamily {
+function withRelease(family: ImageFamily, newest: string | undefined, release: Release): ImageFamily {
+  const { version, cmd, tags } = release;
   const { env, files } = family.config;
-  if (cmd === undefined && files === undefined && (env === undefined || newest === version)) return family;
+  const isPlain = cmd === undefined && files === undefined && family.configOf === undefined;
+  if (isPlain && (env === undefined || newest === version)) return family;
   const variables = Object.entries(env ?? {}).map(([name, value]) => [
     name,
     name.endsWith('_VERSION') && value === newest ? version : value,
   ]);
   const config = {
     ...family.config,
+    ...family.configOf?.(release),
     ...(cmd === undefined ? {} : { cmd }),
     ...(files === undefined ? {} : { files: taggedFiles(files, tags[0] ?? '') }),
     env: Object.fromEntries(variables),

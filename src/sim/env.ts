@@ -114,6 +114,8 @@ export interface Env {
   onSignal(handler: (signal: Signal) => void): void;
   /** Receives text from outside: a typed line, a container's stdin, or an input of the run. */
   onInput(handler: (text: string) => void): void;
+  /** Receives what a task or callback throws. The process crashes unless the handler returns true. */
+  onError(handler: (error: unknown) => boolean): void;
   exit(code: number): void;
   /** Writes to stdout or stderr. The parent's `output` handler and the trace receive the text. */
   print(text: string, stream?: 'stdout' | 'stderr'): void;

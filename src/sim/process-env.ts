@@ -114,6 +114,9 @@ export function createEnv(
     onInput(handler) {
       state.onInput = handler;
     },
+    onError(handler) {
+      state.onError = handler;
+    },
     exit(code) {
       if (state.dead) return;
       state.effects.push({ kind: 'exit', code, cause: state.cause });

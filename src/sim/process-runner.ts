@@ -182,7 +182,7 @@ export class ProcessRunner {
   }
 
   #crash(state: ProcessState, error: unknown): void {
-    if (state.dead) return;
+    if (state.dead || state.onError?.(error) === true) return;
     const { cause } = state;
     state.effects.push({ kind: 'exit', code: 2, error: neutralReason(error), detail: detailOf(error), cause });
     this.#forget(state);
@@ -251,6 +251,7 @@ function createState(uid: number, start: StartInfo, usage: UsageMirror): Process
     onSignal: undefined,
     onSystemOom: undefined,
     onInput: undefined,
+    onError: undefined,
   };
 }
 

@@ -63,6 +63,7 @@ export interface ProcessState {
   onSignal: ((signal: Signal) => void) | undefined;
   onSystemOom: ((victim: OomVictim) => void) | undefined;
   onInput: ((text: string) => void) | undefined;
+  onError: ((error: unknown) => boolean) | undefined;
 }
 
 /** A worker group's copy of the kernel's counters. `latest` is valid from the time `from`. */

@@ -45,6 +45,12 @@ const SPACE_CHECK = 16 * 1024 * 1024;
 /** An error of a system call in the C library's words: `No such file or directory`. */
 export class FileError extends Error {
   override readonly name = 'FileError';
+  readonly path: string | undefined;
+
+  constructor(message: string, path?: string) {
+    super(message);
+    this.path = path;
+  }
 }
 
 /** A write to an open file failed. */
@@ -100,11 +106,12 @@ export class FileSystem {
   }
 
   /** The same files for another user. */
-  as(user: User): FileSystem {
+  as(user: User, capabilities?: ReadonlySet<string>): FileSystem {
     const onMemory = this.#onMemory;
     const options = { user, readOnlyRoot: this.#readOnlyRoot, ...(onMemory === undefined ? {} : { onMemory }) };
     return new FileSystem(this.#disk, this.#upper, this.#lower, this.#mounts, {
       ...options,
+      ...(capabilities && { capabilities }),
       onFailure: this.#onFailure,
     });
   }
@@ -169,7 +176,7 @@ export class FileSystem {
   read(path: string): string {
     const real = this.#follow(path);
     const text = this.#layers.readFile(real);
-    if (text === undefined) throw new FileError(this.#kind(real) === 'directory' ? IS_DIRECTORY : NO_SUCH_FILE);
+    if (text === undefined) throw new FileError(this.#kind(real) === 'directory' ? IS_DIRECTORY : NO_SUCH_FILE, path);
     this.#demand(real, READ);
     return contentsOf(text);
   }
@@ -223,7 +230,7 @@ export class FileSystem {
       const growth = roundUp(old.length + text.length) - roundUp(old.length);
       this.#checkLimits(old.length + text.length, text.length, false);
       if (!this.#hasRoom(mounted, growth) || !this.#disk.append(host, text))
-        throw new FileError(this.#failed(real, 'full', NO_SPACE));
+        throw new FileError(this.#failed(real, 'full', NO_SPACE), path);
       if (growth !== 0 && mounted?.type === 'tmpfs') this.#onMemory?.(growth);
     }
     if (isNew) this.#own(real);
@@ -236,7 +243,7 @@ export class FileSystem {
     this.#checkLimits(text.length, text.length - (old?.length ?? 0), old === undefined);
     const growth = mounted === undefined ? 0 : blocksOf(text) - blocksOf(old);
     if (!this.#hasRoom(mounted, growth) || !this.#disk.write(host, text, this.#layers.where(path)))
-      throw new FileError(this.#failed(path, 'full', NO_SPACE));
+      throw new FileError(this.#failed(path, 'full', NO_SPACE), path);
     if (growth !== 0 && mounted?.type === 'tmpfs') this.#onMemory?.(growth);
   }
 
@@ -253,9 +260,12 @@ export class FileSystem {
     const real = this.#follow(path);
     this.#demandChange(real);
     this.#checkLimits(0, 0, true);
+    const created = [real];
+    for (let above = splitPath(real)[0]; above !== '' && this.#kind(above) === undefined; above = splitPath(above)[0])
+      created.unshift(above);
     makeHostDirectory(this.#disk, this.#layers.hostPath(real), this.#layers.where(real));
     this.#layers.clearWhiteout(real);
-    this.#own(real);
+    for (const directory of created) this.#own(directory);
   }
 
   remove(path: string): void {
@@ -425,12 +435,12 @@ export class FileSystem {
   }
 
   #demand(path: string, right: number): void {
-    if (!this.#allows(path, right)) throw new FileError(this.#failed(path, 'denied', PERMISSION_DENIED));
+    if (!this.#allows(path, right)) throw new FileError(this.#failed(path, 'denied', PERMISSION_DENIED), path);
   }
 
   #demandWritable(path: string): void {
     if (path.startsWith(EMPTY_PATH)) throw new FileError(NO_SUCH_FILE);
-    if (this.#isReadOnly(path)) throw new FileError(this.#failed(path, 'read-only', READ_ONLY));
+    if (this.#isReadOnly(path)) throw new FileError(this.#failed(path, 'read-only', READ_ONLY), path);
   }
 
   #allows(path: string, right: number): boolean {
@@ -456,13 +466,13 @@ export class FileSystem {
   #prepare(path: string): boolean {
     this.#demandWritable(path);
     const kind = this.#kind(path);
-    if (kind === 'directory') throw new FileError(IS_DIRECTORY);
+    if (kind === 'directory') throw new FileError(IS_DIRECTORY, path);
     if (kind === 'file') this.#demand(path, WRITE);
     else {
       const parent = splitPath(path)[0] || '/';
       const above = this.#kind(parent);
-      if (above === undefined) throw new FileError(NO_SUCH_FILE);
-      if (above === 'file') throw new FileError(NOT_DIRECTORY);
+      if (above === undefined) throw new FileError(NO_SUCH_FILE, path);
+      if (above === 'file') throw new FileError(NOT_DIRECTORY, path);
       this.#demand(parent, WRITE);
     }
     this.#layers.clearWhiteout(path);

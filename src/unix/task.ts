@@ -460,10 +460,17 @@ export async function runTask(task: Task, command: Command): Promise<number> {
 export async function exitCodeAfter(task: Task, error: unknown): Promise<number> {
   if (error instanceof Killed) return 128 + SIGNAL_NUMBERS[error.signal];
   if (error instanceof BrokenPipe) return 141;
-  const problem = error instanceof FileError || error instanceof LimitError ? error.message : engineLimit(error);
+  const problem = failureText(error);
   if (problem === undefined) throw error;
   await task.stderr.write(`${task.name}: ${problem}\n`).catch(() => {});
   return 1;
+}
+
+/** Describes an error that files or input can cause. Undefined: it is our own bug. */
+export function failureText(error: unknown): string | undefined {
+  if (error instanceof FileError)
+    return error.path?.startsWith(EMPTY_PATH) === false ? `${error.path}: ${error.message}` : error.message;
+  return error instanceof LimitError ? error.message : engineLimit(error);
 }
 
 /** The last defence, for input that no counted limit stops: the command fails, and its terminal or container lives on. */

@@ -8,6 +8,7 @@ import type { Command, Task } from '../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../linux/busybox.ts';
 import { ask } from '../common/client.ts';
 import { entrypoint, flag, serveBeside, serveUntilStopped, sync } from '../common/server.ts';
+import { readJournal } from '../common/saved-data.ts';
 import { zkCli } from './zookeeper-client.ts';
 
 const TICK = 2 * SECOND;
@@ -56,8 +57,7 @@ class Server {
     this.#file = `${directory}/version-2/log.1`;
     for (const path of [directory, `${directory}/version-2`]) task.fs.makeDirectory(path);
     task.fs.write(`${directory}/myid`, `${id}\n`);
-    if (task.fs.kind(this.#file) === 'file')
-      for (const line of task.fs.read(this.#file).split('\n')) if (line !== '') this.#apply(JSON.parse(line));
+    for (const change of readJournal<Change>(task, this.#file)) this.#apply(change);
   }
 
   #apply({ zxid, path, entry }: Change): void {

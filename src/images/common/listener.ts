@@ -1,4 +1,4 @@
-// What a modelled server's command line says about its listener.
+// What a modelled server's settings say about its listener.
 import type { Task } from '../../unix/task.ts';
 
 const ADDRESS_FLAG = /^(?:runserver|--?(?:[bpS]|(?:web\.)?(?:addr|bind|listen)[\w-]*))$/;
@@ -13,8 +13,7 @@ export function listenIp({ argv, env, name }: Task, port: number): string {
     if (ownPort !== undefined) return ownPort === String(port) && ADDRESS_FLAG.test(flag);
     // For most other programs, --host names the server that they connect to.
     if (flag === '--host') return name === 'flask' || name === 'uvicorn';
-    // Redis takes several addresses.
-    return HOST_FLAG.test(flag) && !/^\d+\./.test(words[i + 2] ?? '');
+    return HOST_FLAG.test(flag);
   });
   return onlyLoopback ? '127.0.0.1' : env.ip;
 }
@@ -25,3 +24,9 @@ export function mayServeTls({ argv, vars, fs }: Task, port: number): boolean {
   // Every container has KUBERNETES_SERVICE_PORT_HTTPS.
   return port % 1000 === 443 || settings.some((text) => /tls|ssl|cert|secure|(?<!SERVICE_PORT_)https/i.test(text));
 }
+
+const LOOPBACK = /^(?:127\.[\d.]+|::1|localhost)$/;
+
+/** The address for a server whose configuration lists these. A Pod has only one besides loopback. */
+export const bindIp = ({ env }: Task, addresses: readonly string[]): string =>
+  addresses.every((address) => LOOPBACK.test(address.trim())) ? '127.0.0.1' : env.ip;

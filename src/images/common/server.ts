@@ -1,10 +1,9 @@
-import { LimitError } from '../../lib/limits.ts';
 import { queryValue, unescapeUrl } from '../../lib/url.ts';
 import { toCivil } from '../../lib/time.ts';
 import type { Disk, Env } from '../../sim/env.ts';
 import { serveHttp } from '../../sim/net/http-server.ts';
 import type { Exchange, HttpServerOptions } from '../../sim/net/http.ts';
-import { lookUp, type Command, type CommandTable, type Task } from '../../unix/task.ts';
+import { failureText, lookUp, type Command, type CommandTable, type Task } from '../../unix/task.ts';
 import { listenIp, mayServeTls } from './listener.ts';
 
 /** The process with the environment and the files of its container, as a component expects them. */
@@ -80,10 +79,13 @@ export async function serveUntilStopped(
   port: number,
   handle: (exchange: Exchange) => void,
   goodbye: () => Promise<void> = async () => {},
-  options: Pick<HttpServerOptions, 'text' | 'credentials' | 'anyScheme'> = {},
+  {
+    ip = listenIp(task, port),
+    ...options
+  }: Pick<HttpServerOptions, 'text' | 'credentials' | 'anyScheme'> & { readonly ip?: string } = {},
 ): Promise<number> {
   const ended = task.env.deferred<number>();
-  const server = serveHttp(task.env, `${listenIp(task, port)}:${port}`, handle, {
+  const server = serveHttp(task.env, `${ip}:${port}`, handle, {
     anyScheme: mayServeTls(task, port),
     ...options,
     protocol: 'pod',
@@ -114,7 +116,7 @@ export async function serveUntilStopped(
 const INVALID_VALUE = [TypeError, SyntaxError, RangeError];
 
 /**
- * Answers one request. Like real servers, the program continues after a request with invalid values, and returns `failed`.
+ * Answers one request. Like real servers, the program continues after a request with invalid values or a failed write, and returns `failed`.
  * The log does not quote the error, because each browser describes it differently.
  */
 export async function answerSafely<T>(
@@ -126,8 +128,8 @@ export async function answerSafely<T>(
   try {
     return await answer();
   } catch (error) {
-    if (!(error instanceof LimitError) && !INVALID_VALUE.some((type) => error instanceof type)) throw error;
-    const problem = error instanceof LimitError ? error.message : 'invalid values';
+    const problem = INVALID_VALUE.some((type) => error instanceof type) ? 'invalid values' : failureText(error);
+    if (problem === undefined) throw error;
     await task.printError(`error: ${problem} in the request ${request.method} ${request.path.split('?')[0]}\n`);
     return failed;
   }

@@ -1,5 +1,6 @@
 // What the official server images need from their container when they start: writable paths, and the rights to leave root.
-import { DIRECTORY_MARK, ROOT_USER, splitPath } from '../../unix/attributes.ts';
+import { userOf } from '../../unix/accounts.ts';
+import { DIRECTORY_MARK, ROOT_USER, splitPath, type User } from '../../unix/attributes.ts';
 import { FileError, NO_SPACE, NO_SUCH_FILE, READ_ONLY, type FileSystem } from '../../unix/file-system.ts';
 import type { Task } from '../../unix/task.ts';
 
@@ -58,39 +59,55 @@ export const missingToSwitch = ({ context }: Task): 'SETGID' | 'SETUID' | undefi
 
 /**
  * As root, an official entrypoint gives the data directories to the server's user, and then becomes that user with gosu. Returns false
- * after printing why it could not.
+ * after printing why it could not. Unless `isStrict`, nothing fails, because the real image's user and paths aren't known.
  */
 export async function leaveRoot(
   task: Task,
-  image: string,
-  user: string,
+  isStrict: boolean,
+  name: string,
   directories: readonly string[],
 ): Promise<boolean> {
   if (task.fs.user.uid !== 0) return true;
-  const error = isOfficial(task, image) ? switchError(task, user, directories) : undefined;
-  if (error !== undefined) await task.printError(`${error}\n`);
-  // The model remains root. It needs no capability for the files that the real user would own.
-  else if (task.context.capabilities?.effective.has('DAC_OVERRIDE') === false) task.fs = task.fs.as(ROOT_USER);
-  return error === undefined;
+  const switchError = missingToSwitch(task) && `error: failed switching to "${name}": operation not permitted`;
+  const error = giveFiles(task, name, directories) ?? switchError;
+  if (isStrict && error !== undefined) {
+    await task.printError(`${error}\n`);
+    return false;
+  }
+  task.fs = task.fs.as(userNamed(task, name), isStrict ? undefined : new Set(['DAC_OVERRIDE']));
+  return true;
 }
 
-function switchError(task: Task, user: string, directories: readonly string[]): string | undefined {
-  const { fs, context } = task;
-  for (const directory of directories) {
-    const path = task.path(directory);
-    if (fs.kind(path) === 'directory' && fs.status(path).uid !== 0) continue;
-    const isReadOnly = fs.writeProblem(path) === READ_ONLY;
-    if (isReadOnly || context.capabilities?.effective.has('CHOWN') === false)
-      return `chown: changing ownership of '${directory}': ${isReadOnly ? READ_ONLY : NOT_PERMITTED}`;
-  }
-  return missingToSwitch(task) && `error: failed switching to "${user}": operation not permitted`;
+/** A mounted /etc/passwd may lack the user. */
+function userNamed({ fs }: Task, name: string): User {
+  const read = (path: string): string => (fs.isFile(path) ? fs.read(path) : '');
+  const user = userOf(name, read('/etc/passwd'), read('/etc/group'));
+  return Number.isNaN(user.uid) ? ROOT_USER : user;
+}
+
+/** Models `find DIRECTORIES ! -user NAME -exec chown NAME {} +`. Returns its first error. */
+export function giveFiles(task: Task, name: string, directories: readonly string[]): string | undefined {
+  const { uid } = userNamed(task, name);
+  const reader = task.fs.as(ROOT_USER);
+  let error: string | undefined;
+  const visit = (shown: string): void => {
+    const path = task.path(shown);
+    const kind = reader.linkTarget(path) === undefined ? reader.kind(path) : undefined;
+    if (kind === undefined) return;
+    const problem = reader.status(path).uid === uid ? undefined : problemOf(() => task.fs.change(path, { uid }));
+    if (problem !== undefined) error ??= `chown: changing ownership of '${shown}': ${problem}`;
+    if (kind === 'directory') for (const entry of reader.list(path)) visit(`${shown}/${entry}`);
+  };
+  for (const directory of directories) visit(directory);
+  return error;
 }
 
 /** Whether an argument or one of the files under these paths has a setting that the model doesn't read. */
-export function hasSetting({ argv, fs }: Task, setting: RegExp, paths: readonly string[] = []): boolean {
+export function hasSetting(task: Task, setting: RegExp, paths: readonly string[] = []): boolean {
+  const fs = task.fs.as(ROOT_USER);
   const isIn = (path: string): boolean => {
     if (fs.kind(path) !== 'directory') return fs.isFile(path) && setting.test(fs.read(path));
     return fs.list(path).some((name) => !name.startsWith('..') && isIn(`${path}/${name}`));
   };
-  return argv.some((word) => setting.test(word)) || paths.some(isIn);
+  return task.argv.some((word) => setting.test(word)) || paths.some(isIn);
 }

@@ -79,6 +79,11 @@ const mariadb: ImageFamily = {
 
 const postgres: ImageFamily = {
   ...server('postgres', 'postgres', { PG_VERSION: '18.1' }, ['/var/lib/postgresql']),
+  configOf({ tags, version }) {
+    // Images of extensions name PostgreSQL's version after their own: `2.17.2-pg16`.
+    const major = Number.parseInt(/pg(\d+)/.exec(tags[0] ?? '')?.[1] ?? version, 10);
+    return major >= 18 ? {} : { volumes: ['/var/lib/postgresql/data'] };
+  },
   usage: { cpu: 1, memory: 24 },
   tags: {
     versions:
@@ -149,7 +154,7 @@ const copy = (
 });
 
 const bitnami = (family: ImageFamily, name: string, versions: string, more: ImageConfig = {}): ImageFamily =>
-  copy(family, `bitnami/${name}`, `${versions} latest`, {
+  copy({ ...family, configOf: undefined }, `bitnami/${name}`, `${versions} latest`, {
     entrypoint: [`/opt/bitnami/scripts/${name}/entrypoint.sh`],
     cmd: [`/opt/bitnami/scripts/${name}/run.sh`],
     user: '1001',

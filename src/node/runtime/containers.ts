@@ -161,7 +161,7 @@ export class Containers {
     const content =
       family.ownWorker === true ? undefined : await this.#parts.images.catalogue.contentOf(this.#env, family.program);
     for (const [path, text] of Object.entries({
-      ...contentFiles(content, originOf(family), release.version),
+      ...contentFiles(content, originOf(family), release.version, given.distribution),
       ...given.files,
     }))
       if (isMark(path, text)) this.#env.disk.write(given.root + path, text);

@@ -34,9 +34,10 @@ async function unpack({ disk, load }: Env, images: ImageStore, name: string): Pr
   if (disk.list(`${folder}/`).length > 0) return folder;
   const content =
     family.ownWorker === undefined ? await images.catalogue.contentOf({ load }, family.program) : undefined;
+  const distribution = distributionOf(family.repository, release.tags[0] ?? '', release.version);
   const files = {
-    ...systemFiles(content?.commands ?? {}, distributionOf(family.repository, release.tags[0] ?? '', release.version)),
-    ...contentFiles(content, originOf(family), release.version),
+    ...systemFiles(content?.commands ?? {}, distribution),
+    ...contentFiles(content, originOf(family), release.version, distribution),
     ...family.config.files,
   };
   for (const [path, text] of Object.entries(files)) disk.write(folder + path, text);

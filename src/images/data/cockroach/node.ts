@@ -8,6 +8,7 @@ import { ask } from '../../common/client.ts';
 import type { Refusal } from '../sql/client.ts';
 import type { SqlError } from '../sql/cursor.ts';
 import { SqlServer } from '../sql/server.ts';
+import { readSaved } from '../../common/saved-data.ts';
 
 export const PORT = 26257;
 const PATIENCE = 2 * SECOND;
@@ -74,7 +75,7 @@ export class Node {
       describe: ({ problem, subject, detail }): Refusal => ({ code: 'ERROR', text: TEXTS[problem](subject, detail) }),
       replicate: (line) => this.#replicate(line),
     });
-    if (task.fs.kind(this.#file) === 'file') this.#identity = JSON.parse(task.fs.read(this.#file));
+    if (task.fs.kind(this.#file) === 'file') this.#identity = readSaved(task, this.#file);
     this.#sql.load();
   }
 

@@ -6,6 +6,7 @@ import type { Task } from '../../../unix/task.ts';
 import type { Page, Visit } from '../../apps/service.ts';
 import { ask } from '../../common/client.ts';
 import { parameter } from '../../common/server.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import { NotSimulated, search, type Index, type Indices, type Source } from './elasticsearch-search.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -15,7 +16,7 @@ export const MOST_DOCUMENTS = 1_000;
 const countOf = ({ documents, forgotten = 0 }: Index): number => Object.keys(documents).length + forgotten;
 
 const FILE = '/usr/share/elasticsearch/data/nodes/0/indices.json';
-const read = ({ fs }: Task): Indices => (fs.kind(FILE) === 'file' ? JSON.parse(fs.read(FILE)) : {});
+const read = (task: Task): Indices => (task.fs.kind(FILE) === 'file' ? readSaved(task, FILE) : {});
 function write({ fs }: Task, indices: Indices): void {
   fs.makeDirectory(FILE.slice(0, FILE.lastIndexOf('/')));
   fs.write(FILE, JSON.stringify(indices));

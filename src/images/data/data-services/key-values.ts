@@ -4,6 +4,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import type { Page, Visit } from '../../apps/service.ts';
 import { ask } from '../../common/client.ts';
 import { flag } from '../../common/server.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import { askPeers, isCopy, replicate } from './peers.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -21,7 +22,7 @@ const fileOf = (task: Task): string => `${flag(task, 'data-dir', '/var/lib/data'
 async function valuesOf(visit: Visit, port: number): Promise<Values> {
   const { task } = visit;
   const file = fileOf(task);
-  if (task.fs.kind(file) === 'file') return JSON.parse(task.fs.read(file));
+  if (task.fs.kind(file) === 'file') return readSaved(task, file);
   const [known = '{}'] = isCopy(visit) ? [] : await askPeers(task, port, '/values');
   return JSON.parse(known);
 }

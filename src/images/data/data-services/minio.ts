@@ -2,6 +2,7 @@ import { formatTime } from '../../../lib/time.ts';
 import type { Task } from '../../../unix/task.ts';
 import type { Page, Visit } from '../../apps/service.ts';
 import { ask } from '../../common/client.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import type { Protocol } from './protocol.ts';
 
 /** MinIO keeps buckets as folders of its disk, and `mc` asks it. The requests have the form of S3 without signatures. */
@@ -98,9 +99,10 @@ interface Alias {
 
 const CONFIG = '/.mc/config.json';
 
-function aliasesOf({ fs, vars }: Task): Readonly<Record<string, Alias>> {
+function aliasesOf(task: Task): Readonly<Record<string, Alias>> {
+  const { fs, vars } = task;
   const file = `${vars.get('HOME') ?? ''}${CONFIG}`;
-  const known = fs.kind(file) === 'file' ? JSON.parse(fs.read(file)).aliases : {};
+  const known = fs.kind(file) === 'file' ? readSaved<{ aliases?: Record<string, Alias> }>(task, file).aliases : {};
   const named = [...vars].flatMap(([name, value]) => {
     const [, scheme = '', accessKey = '', secretKey = '', host = ''] =
       /^(https?:\/\/)([^:]*):([^@]*)@(.*)$/.exec(value) ?? [];

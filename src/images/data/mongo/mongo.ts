@@ -4,7 +4,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
 import { bitnami, entrypoint } from '../../common/server.ts';
-import { leaveRoot, ownedDirectory } from '../../common/start-up.ts';
+import { isOfficial, leaveRoot, ownedDirectory } from '../../common/start-up.ts';
 import { initializing, mongod } from './server.ts';
 import { runInitFiles } from '../init-files.ts';
 import { setting } from '../sql/server.ts';
@@ -16,7 +16,7 @@ const DATA = ['/data/configdb', '/data/db'];
 const start: Command = async (task) => {
   let failure: number | undefined;
   const code = await entrypoint('mongod', async () => {
-    if (!(await leaveRoot(task, 'mongo', 'mongodb', DATA))) return 1;
+    if (!(await leaveRoot(task, isOfficial(task, 'mongo'), 'mongodb', DATA))) return 1;
     if (task.fs.kind('/data/db/journal') !== undefined || task.argv.includes('--replSet')) return undefined;
     task.env.spawn(async () => {
       failure = await initialize(task);

@@ -4,6 +4,7 @@ import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Task } from '../../../unix/task.ts';
 import { ask } from '../../common/client.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import { isDocument, MongoError, type Document, type Value } from './documents.ts';
 import type { Operation } from './operation.ts';
 
@@ -53,7 +54,7 @@ export class ReplicaSet {
     this.#port = place.port;
     this.#file = `${place.folder}/replset.json`;
     this.#data = data;
-    if (task.fs.kind(this.#file) === 'file') this.#join(JSON.parse(task.fs.read(this.#file)));
+    if (task.fs.kind(this.#file) === 'file') this.#join(readSaved(task, this.#file));
   }
 
   get isPrimary(): boolean {

@@ -7,6 +7,8 @@ import { errnoOf, hasSetting, isOfficial, problemOf } from '../../common/start-u
 import type { Command, Task } from '../../../unix/task.ts';
 import { flag, serveUntilStopped, sync } from '../../common/server.ts';
 import { setting } from '../sql/server.ts';
+import { bindIp, listenIp } from '../../common/listener.ts';
+import { readJournal } from '../../common/saved-data.ts';
 import { ReplicaSet } from './replica-set.ts';
 import {
   isDocument,
@@ -189,8 +191,7 @@ export const mongod: Command = async (task) => {
     host: task.context.hostname,
   });
   const databases: Databases = new Map();
-  if (task.fs.kind(journal) === 'file')
-    for (const line of task.fs.read(journal).split('\n')) if (line !== '') execute(databases, JSON.parse(line));
+  for (const operation of readJournal<Operation>(task, journal)) execute(databases, operation);
   if (
     isOfficial(task, 'mongo') &&
     task.fs.writeProblem('/tmp') === READ_ONLY &&
@@ -277,7 +278,8 @@ export const mongod: Command = async (task) => {
       reply({ error: error.message });
     }
   };
-  await log(23015, 'NETWORK', 'listener', 'Listening on', { address: '0.0.0.0' });
+  const ip = boundIp(task, Number(port));
+  await log(23015, 'NETWORK', 'listener', 'Listening on', { address: ip === task.env.ip ? '0.0.0.0' : ip });
   await log(23016, 'NETWORK', 'listener', 'Waiting for connections', { port: Number(port), ssl: 'off' });
   return serveUntilStopped(
     task,
@@ -287,5 +289,14 @@ export const mongod: Command = async (task) => {
       await log(23377, 'CONTROL', 'SignalHandler', 'Received signal', { signal: 15, error: 'Terminated' });
       await log(23138, 'CONTROL', 'SignalHandler', 'Shutting down', { exitCode: 0 });
     },
+    { ip },
   );
 };
+
+/** The command line overrides `net.bindIp` in the configuration file. */
+function boundIp(task: Task, port: number): string {
+  const file = task.path(flag(task, 'config', flag(task, 'f', '')));
+  const text = task.fs.isFile(file) && !hasSetting(task, /^--bind_ip/) ? task.fs.read(file) : '';
+  const [, addresses] = /^[ \t]*(?:bindIp:|bind_ip *=) *["']?([\w.:, -]+)/m.exec(text) ?? [];
+  return addresses === undefined ? listenIp(task, port) : bindIp(task, addresses.split(','));
+}

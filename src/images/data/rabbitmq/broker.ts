@@ -1,6 +1,7 @@
 import type { Exchange } from '../../../sim/net/http.ts';
 import type { Task } from '../../../unix/task.ts';
 import { sync } from '../../common/server.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import { nodeOf, request, type Definitions } from './node.ts';
 
 /** A broker with durable queues. `PUBLISH queue` adds a message, and `GET queue` takes the oldest one. */
@@ -28,7 +29,7 @@ export class Broker {
   #read<T>(name: string): T | undefined {
     const { fs } = this.#task;
     const file = `${this.#folder}/${name}.json`;
-    return fs.kind(file) === 'file' ? JSON.parse(fs.read(file)) : undefined;
+    return fs.kind(file) === 'file' ? readSaved<T>(this.#task, file) : undefined;
   }
 
   async #save(): Promise<void> {

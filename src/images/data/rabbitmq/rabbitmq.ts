@@ -5,7 +5,7 @@ import type { Command } from '../../../unix/task.ts';
 import { missingInterface } from '../../apps/service.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, serveBeside, serveUntilStopped } from '../../common/server.ts';
-import { leaveRoot, ownedDirectory } from '../../common/start-up.ts';
+import { isOfficial, leaveRoot, ownedDirectory } from '../../common/start-up.ts';
 import { Broker } from './broker.ts';
 import { control, plugins } from './control.ts';
 import { discover, type Log } from './discovery.ts';
@@ -52,7 +52,7 @@ export const content: ImageContent = {
       RABBITMQ_PASSWORD: 'RABBITMQ_DEFAULT_PASS',
     }),
     'docker-entrypoint.sh': entrypoint('rabbitmq-server', async (task) =>
-      (await leaveRoot(task, 'rabbitmq', 'rabbitmq', [DATA])) ? undefined : 1,
+      (await leaveRoot(task, isOfficial(task, 'rabbitmq'), 'rabbitmq', [DATA])) ? undefined : 1,
     ),
     'rabbitmq-diagnostics': control,
     'rabbitmq-plugins': plugins,

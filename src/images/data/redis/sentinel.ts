@@ -5,12 +5,15 @@ import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { ask } from '../../common/client.ts';
 import { serveUntilStopped } from '../../common/server.ts';
+import { boundIp, configOf } from './config.ts';
 import type { Reply } from './database.ts';
 import { argvOf } from './request.ts';
 import { subscribe } from './subscribe.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const OK = { status: 'OK' };
+/** A primary that reports to be a replica gets two INFO periods more than one that is silent. */
+const ROLE_GRACE = 20 * SECOND;
 const HELLO = '__sentinel__:hello';
 
 /** One group of Redis servers, and what this sentinel knows about it. */
@@ -28,6 +31,8 @@ interface Group {
   /** The newest description of the group wins. */
   epoch: number;
   answeredAt: Micros;
+  /** Since when the primary has reported to be a replica. */
+  demotedAt: Micros | undefined;
   isDown: boolean;
 }
 
@@ -64,6 +69,7 @@ class Sentinel {
           sentinels: new Map(),
           epoch: 0,
           answeredAt: task.env.uptime(),
+          demotedAt: undefined,
           isDown: false,
         });
       else if (group !== undefined && option === 'auth-pass') group.password = first;
@@ -118,10 +124,18 @@ class Sentinel {
     const { env } = this.#task;
     const primary = `${group.host}:${group.port}`;
     const info = await this.#send(group, primary, 'INFO', 'replication');
+    // Another sentinel's failover may have replaced the primary meanwhile.
+    if (primary !== `${group.host}:${group.port}`) return;
     if (typeof info === 'string') {
       group.answeredAt = env.uptime();
-      if (group.isDown) await this.log(`-sdown master ${this.#place(group)}`);
-      group.isDown = false;
+      group.demotedAt = info.includes('role:slave') ? (group.demotedAt ?? env.uptime()) : undefined;
+    }
+    const isSilent = env.uptime() - group.answeredAt >= group.downAfter && typeof info !== 'string';
+    const isDemoted = env.uptime() - (group.demotedAt ?? Infinity) > group.downAfter + ROLE_GRACE;
+    const isDown = isSilent || isDemoted;
+    if (isDown !== group.isDown) await this.log(`${isDown ? '+' : '-'}sdown master ${this.#place(group)}`);
+    group.isDown = isDown;
+    if (typeof info === 'string') {
       for (const [, ip = '', port = ''] of info.matchAll(/slave\d+:ip=([^,]+),port=(\d+)/g)) {
         const replica = `${ip}:${port}`;
         if (group.replicas.has(replica)) continue;
@@ -129,12 +143,9 @@ class Sentinel {
         await this.log(`+slave slave ${replica} ${ip} ${port} @ ${this.#place(group)}`, '*');
       }
       await this.#greet(group);
-      return this.#correct(group);
+      if (group.demotedAt === undefined) await this.#correct(group);
     }
-    if (env.uptime() - group.answeredAt < group.downAfter) return;
-    if (!group.isDown) await this.log(`+sdown master ${this.#place(group)}`);
-    group.isDown = true;
-    await this.#elect(group);
+    if (isDown) await this.#elect(group);
   }
 
   /** Sentinels find each other, and the newest primary, through a channel of the servers that they watch. */
@@ -227,7 +238,14 @@ class Sentinel {
     const ip = await findHost(this.#task, group.host);
     group.replicas.delete(`${host}:${port}`);
     if (ip !== undefined) group.replicas.add(`${ip}:${group.port}`);
-    Object.assign(group, { host, port, epoch, isDown: false, answeredAt: this.#task.env.uptime() });
+    Object.assign(group, {
+      host,
+      port,
+      epoch,
+      isDown: false,
+      demotedAt: undefined,
+      answeredAt: this.#task.env.uptime(),
+    });
   }
 
   async answer(exchange: Exchange): Promise<void> {
@@ -301,7 +319,12 @@ class Sentinel {
   #describe(group: Group): Reply {
     return [
       ...['name', group.name, 'ip', group.host, 'port', group.port],
-      ...['flags', group.isDown ? 's_down,master' : 'master', 'role-reported', 'master'],
+      ...[
+        'flags',
+        group.isDown ? 's_down,master' : 'master',
+        'role-reported',
+        group.demotedAt === undefined ? 'master' : 'slave',
+      ],
       ...['config-epoch', String(group.epoch), 'num-slaves', String(group.replicas.size)],
       ...['num-other-sentinels', String(group.sentinels.size), 'quorum', String(group.quorum)],
     ];
@@ -332,5 +355,11 @@ export const sentinel: Command = async (task) => {
     return 1;
   }
   await own.start();
-  return serveUntilStopped(task, Number(own.port), (exchange) => task.env.spawn(() => own.answer(exchange)));
+  return serveUntilStopped(
+    task,
+    Number(own.port),
+    (exchange) => task.env.spawn(() => own.answer(exchange)),
+    undefined,
+    { ip: boundIp(task, configOf(task)) },
+  );
 };

@@ -5,52 +5,26 @@ import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import { respondText } from '../../../unix/commands/netcat.ts';
 import type { Command, Task } from '../../../unix/task.ts';
+import { readJournal, readSaved } from '../../common/saved-data.ts';
 import { isOfficial, problemOf } from '../../common/start-up.ts';
 import { serveUntilStopped, sync } from '../../common/server.ts';
 import { Cluster } from './cluster.ts';
+import { boundIp, configOf, type Setting } from './config.ts';
 import { argvOf } from './request.ts';
 import { sentinel } from './sentinel.ts';
 import { infoText } from './info.ts';
-import { configValue, execute, isWrite, type Database, type Reply, type Value } from './database.ts';
+import { execute, isWrite, type Database, type Reply, type Value } from './database.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const RETRY = SECOND;
 
-const DEFAULTS = {
-  appendfilename: 'appendonly.aof',
-  appendonly: 'no',
-  bind: '* -::*',
-  'cluster-config-file': 'nodes.conf',
-  'cluster-enabled': 'no',
-  masterauth: '',
-  databases: '16',
-  dbfilename: 'dump.rdb',
-  dir: '/data',
-  maxclients: '10000',
-  maxmemory: '0',
-  'maxmemory-policy': 'noeviction',
-  port: '6379',
-  replicaof: '',
-  requirepass: '',
-  save: '3600 1 300 100 60 10000',
-  timeout: '0',
-};
+const PROTECTED =
+  'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user. In this mode connections are only accepted from the loopback interface.';
+const NO_MASTER_LINK = "NOMASTERLINK Can't SYNC while not connected with my master";
 
-/** Reads `redis-server [file] [--name value …]`. */
-function configOf(task: Task): Map<string, string> {
-  const [first = '', ...others] = task.argv.slice(1);
-  const hasFile = first !== '' && !first.startsWith('-');
-  const flags = (hasFile ? others : task.argv.slice(1)).join(' ').split(/(?:^| )--/);
-  const lines = [...(hasFile ? task.fs.read(task.path(first)).split('\n') : []), ...flags];
-  const config = new Map(Object.entries(DEFAULTS));
-  // `include` names further files, of which the last one wins.
-  for (let i = 0; i < lines.length; i++) {
-    const [, name = '', value = ''] = /^\s*([^\s#]+)\s+(.*?)\s*$/.exec(lines[i] ?? '') ?? [];
-    const known = name.toLowerCase().replace('slaveof', 'replicaof');
-    if (known === 'include') lines.splice(i + 1, 0, ...task.fs.read(task.path(value)).split('\n'));
-    else if (known !== '') config.set(known, configValue(known, value.replace(/^"(.*)"$/, '$1')));
-  }
-  return config;
+interface Snapshot {
+  readonly values: readonly [string, Value][];
+  readonly expiries: readonly [string, number][];
 }
 
 /** As Redis sends an answer. */
@@ -74,6 +48,9 @@ class Redis {
   #commands = 0;
   readonly #cluster: Cluster | undefined;
   #link: 'up' | 'down' = 'down';
+  /** Counts the attempts to follow a primary. Only the latest one has an effect. */
+  #attempt = 0;
+  #disconnect: (() => void) | undefined;
   /** Changes since the last save, and its planned next check. */
   #dirty = 0;
   #savedAt: number;
@@ -97,7 +74,11 @@ class Redis {
     return this.#cluster === undefined ? 'standalone' : 'cluster';
   }
 
-  config(name: keyof typeof DEFAULTS): string {
+  get ip(): string {
+    return boundIp(this.#task, this.#db.config);
+  }
+
+  config(name: Setting): string {
     return this.#db.config.get(name) ?? '';
   }
 
@@ -123,9 +104,9 @@ class Redis {
     const { fs } = this.#task;
     if (this.config('appendonly') === 'yes') {
       if (fs.kind(this.#file('appendfilename')) !== 'file') return;
-      for (const line of fs.read(this.#file('appendfilename')).split('\n'))
-        if (line !== '') execute(this.#db, JSON.parse(line));
-    } else if (fs.kind(this.#file('dbfilename')) === 'file') this.#restore(fs.read(this.#file('dbfilename')));
+      for (const argv of readJournal<string[]>(this.#task, this.#file('appendfilename'))) execute(this.#db, argv);
+    } else if (fs.kind(this.#file('dbfilename')) === 'file')
+      this.#restore(readSaved(this.#task, this.#file('dbfilename')));
     else return;
     await this.log(`DB loaded from disk: 0.000 seconds`);
   }
@@ -134,8 +115,7 @@ class Redis {
     return JSON.stringify({ values: [...this.#db.values], expiries: [...this.#db.expiries] });
   }
 
-  #restore(text: string): void {
-    const data: { values: [string, Value][]; expiries: [string, number][] } = JSON.parse(text);
+  #restore(data: Snapshot): void {
     this.#db.values.clear();
     this.#db.expiries.clear();
     for (const [key, value] of data.values) this.#db.values.set(key, value);
@@ -208,6 +188,7 @@ class Redis {
     const reply = (answer: Reply): void => exchange.respond(200, JSON.stringify(answer));
     this.#commands++;
     const password = this.config('requirepass');
+    if (password === '' && this.#isProtectedFrom(exchange.peer)) return reply({ error: PROTECTED });
     if (method === 'AUTH') {
       if (password === '')
         return reply({
@@ -229,6 +210,7 @@ class Redis {
       case 'GOSSIP':
         return reply(this.#cluster?.gossip(argv[1] ?? '') ?? null);
       case 'SYNC': {
+        if (this.config('replicaof') !== '' && this.#link === 'down') return reply({ error: NO_MASTER_LINK });
         this.note(`Replica ${exchange.peer} asks for synchronization`);
         const stream = exchange.start(200);
         stream.send(this.#snapshot());
@@ -268,10 +250,14 @@ class Redis {
         if (!(await this.save()) && method === 'SAVE') return reply({ error: 'ERR' });
         return reply({ status: method === 'SAVE' ? 'OK' : 'Background saving started' });
       case 'REPLICAOF':
-      case 'SLAVEOF':
-        this.#db.config.set('replicaof', /^no$/i.test(argv[1] ?? '') ? '' : argv.slice(1).join(' '));
+      case 'SLAVEOF': {
+        const primary = /^no$/i.test(argv[1] ?? '') ? '' : argv.slice(1).join(' ');
+        if (primary !== '' && primary === this.config('replicaof'))
+          return reply({ status: 'OK Already connected to specified master' });
+        this.#db.config.set('replicaof', primary);
         this.follow();
         return reply({ status: 'OK' });
+      }
       case 'SHUTDOWN':
         this.#task.signal('TERM');
         return;
@@ -281,6 +267,13 @@ class Redis {
           return reply({ error: "READONLY You can't write against a read only replica." });
         return reply(this.#apply(argv));
     }
+  }
+
+  /** Before version 7, any `bind` ends the protection. */
+  #isProtectedFrom(peer: string): boolean {
+    const isOld = Number.parseInt(this.#task.vars.get('REDIS_VERSION') ?? '', 10) < 7;
+    const isExempt = peer.startsWith('127.') || (isOld && this.config('bind') !== '* -::*');
+    return this.config('protected-mode') === 'yes' && !isExempt;
   }
 
   #primary(): readonly [string, number] {
@@ -310,20 +303,24 @@ class Redis {
     );
   }
 
-  /** Copies another server's data and follows its changes. */
+  /** Copies another server's data and follows its changes, in place of any earlier primary's. */
   follow(): void {
-    const wanted = this.config('replicaof');
-    if (wanted === '') return;
+    const attempt = ++this.#attempt;
+    const isCurrent = (): boolean => attempt === this.#attempt;
+    this.#disconnect?.();
+    this.#link = 'down';
+    if (this.config('replicaof') === '') return;
     const again = (): void => {
       this.#link = 'down';
       this.#task.env.after(RETRY, () => {
-        if (this.config('replicaof') === wanted) this.follow();
+        if (isCurrent()) this.follow();
       });
     };
     this.#task.env.spawn(async () => {
       const [host, port] = this.#primary();
       await this.log(`Connecting to MASTER ${host}:${port}`);
       const ip = await findHost(this.#task, host);
+      if (!isCurrent()) return;
       if (ip === undefined) {
         await this.log('Unable to connect to MASTER: Name or service not known', '#');
         return again();
@@ -331,11 +328,12 @@ class Redis {
       await this.log('MASTER <-> REPLICA sync started');
       let copied = false;
       const client = createHttpClient(this.#task.env, `${ip}:${port}`, { protocol: 'pod' });
+      this.#disconnect = () => client.close();
+      let wasRefused = false;
       const lost = (): void => {
-        this.note(
-          copied ? 'Connection with master lost.' : 'Error condition on socket for SYNC: Connection refused',
-          '#',
-        );
+        if (!isCurrent()) return;
+        if (copied) this.note('Connection with master lost.', '#');
+        else if (!wasRefused) this.note('Error condition on socket for SYNC: Connection refused', '#');
         client.close();
         again();
       };
@@ -345,12 +343,16 @@ class Redis {
         { method: 'SYNC', path: '', headers, body: JSON.stringify(['SYNC', this.config('port')]) },
         {
           data: (text) => {
+            if (!isCurrent()) return;
             if (copied) return void this.#apply(JSON.parse(text));
             const [, refusal] = /^\{"error":"(.*)"\}$/.exec(text) ?? [];
+            wasRefused = refusal !== undefined;
+            if (refusal === NO_MASTER_LINK)
+              return this.note(`Master is currently unable to PSYNC but should be in the future: -${refusal}`);
             if (refusal !== undefined) return this.note(`MASTER aborted replication with an error: ${refusal}`, '#');
             copied = true;
             this.#link = 'up';
-            this.#restore(text);
+            this.#restore(JSON.parse(text));
             this.note('MASTER <-> REPLICA sync: Finished with success');
           },
           end: lost,
@@ -397,6 +399,6 @@ export const server: Command = async (task) => {
       }
       await redis.log('Redis is now ready to exit, bye bye...', '#');
     },
-    { text: true },
+    { text: true, ip: redis.ip },
   );
 };

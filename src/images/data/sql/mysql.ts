@@ -4,13 +4,25 @@ import { SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
-import { leaveRoot, ownedDirectory, RUN_LINK } from '../../common/start-up.ts';
+import { bindIp, listenIp } from '../../common/listener.ts';
+import { giveFiles, isOfficial, leaveRoot, ownedDirectory, RUN_LINK } from '../../common/start-up.ts';
 import { runInitFiles, withTemporaryServer } from '../init-files.ts';
 import { admits } from './accounts.ts';
 import type { Refusal } from './client.ts';
 import { SqlError } from './cursor.ts';
 import { mysqlClient, mysqladmin, mysqldumpClient } from './mysql-client.ts';
-import { dataErrors, socketErrors, tempFileErrors } from './mysql-start-up.ts';
+import {
+  claimMemory,
+  DATA,
+  newDataErrors,
+  oldDataErrors,
+  optionErrors,
+  optionsOf,
+  saveVersion,
+  socketErrors,
+  tempFileErrors,
+  versionOf,
+} from './mysql-start-up.ts';
 import { Replication } from './replication.ts';
 import { statementsOf } from './script.ts';
 import { setting, SqlServer } from './server.ts';
@@ -55,11 +67,6 @@ const MARIADB: Flavour = {
   stopped: () => '0 [Note] mariadbd: Shutdown complete',
 };
 
-const DATA = '/var/lib/mysql';
-
-const versionOf = (task: Task): string =>
-  task.vars.get('MARIADB_VERSION') ?? task.vars.get('MYSQL_VERSION') ?? task.context.version ?? '';
-
 const TEXTS: Readonly<Record<SqlError['problem'], (subject: string, detail: string) => readonly [string, string]>> = {
   'column count': () => ['1136 (21S01)', "Column count doesn't match value count at row 1"],
   'database exists': (name) => ['1007 (HY000)', `Can't create database '${name}'; database exists`],
@@ -102,28 +109,15 @@ function describe({ problem, subject, detail }: SqlError): Refusal {
   return { code, text };
 }
 
-/** Settings in the option files that the pod mounts. */
-function optionsOf({ fs }: Task): ReadonlyMap<string, string> {
-  const folder = '/etc/mysql/conf.d';
-  const files = fs.kind(folder) === 'directory' ? fs.list(folder).filter((name) => name.endsWith('.cnf')) : [];
-  const lines = files.flatMap((name) => fs.read(`${folder}/${name}`).split('\n'));
-  return new Map(
-    lines.flatMap((line): [string, string][] => {
-      const [, name = '', value = '1'] = /^\s*([\w-]+)\s*(?:=\s*(.*?)\s*)?$/.exec(line) ?? [];
-      return name === '' ? [] : [[name.replaceAll('-', '_'), value]];
-    }),
-  );
-}
-
 const WRITES = /^\s*(?:INSERT|UPDATE|DELETE|CREATE|DROP|ALTER|GRANT|TRUNCATE)\b/i;
 
 function serverOf(task: Task, administer?: (sql: string) => Result | undefined): SqlServer {
   const options = optionsOf(task);
+  const isReadOnly = /^(?:1|on|true)$/i.test(options.get('super_read_only')?.value ?? '');
   return new SqlServer(task, {
-    variables: { server_id: options.get('server_id') ?? '1', hostname: task.context.hostname },
+    variables: { server_id: options.get('server_id')?.value ?? '1', hostname: task.context.hostname },
     administer(sql) {
-      if (administer !== undefined && options.has('super_read_only') && WRITES.test(sql))
-        throw new SqlError('read only');
+      if (administer !== undefined && isReadOnly && WRITES.test(sql)) throw new SqlError('read only');
       return administer?.(sql);
     },
     journal: `${DATA}/binlog.000001`,
@@ -166,73 +160,43 @@ const prepare =
   async (task: Task): Promise<number | undefined> => {
     const version = versionOf(task);
     const log = (text: string, level = 'Note'): Promise<void> =>
-      task.print(
+      task[level === 'Note' ? 'print' : 'printError'](
         `${formatTime(task.env.now()).slice(0, 19).replace('T', ' ')}+00:00 [${level}] [Entrypoint]: ${text}\n`,
       );
     const variable = (name: string): string => setting(task, ...flavour.prefixes.map((prefix) => `${prefix}_${name}`));
     await log(`Entrypoint script for ${flavour.title(version)} started.`);
     if (task.fs.user.uid === 0) await log("Switching to dedicated user 'mysql'");
     // MariaDB's entrypoint continues if it cannot change the owner.
-    if (!(await leaveRoot(task, imageOf(flavour), 'mysql', flavour === MYSQL ? [DATA] : []))) return 1;
+    if (flavour === MARIADB && task.fs.user.uid === 0) giveFiles(task, 'mysql', [DATA]);
+    if (!(await leaveRoot(task, isOfficial(task, imageOf(flavour)), 'mysql', flavour === MYSQL ? [DATA] : [])))
+      return 1;
     if (task.fs.kind(`${DATA}/mysql`) === 'directory') return undefined;
     let password = variable('ROOT_PASSWORD');
     const anyPassword = ['ALLOW_EMPTY_PASSWORD', 'ALLOW_EMPTY_ROOT_PASSWORD', 'RANDOM_ROOT_PASSWORD'].some(
       (name) => variable(name) !== '',
     );
     if (password === '' && !anyPassword) {
-      await task.printError(
-        `${formatTime(task.env.now()).slice(0, 19).replace('T', ' ')}+00:00 [ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n${flavour.missingPassword}\n`,
-      );
+      await log(`Database is uninitialized and password option is not specified\n${flavour.missingPassword}`, 'ERROR');
       return 1;
     }
+    const [database, user, userPassword] = [variable('DATABASE'), variable('USER'), variable('PASSWORD')];
+    if (flavour === MYSQL && !(await checkUser(user, userPassword, log))) return 1;
     await log('Initializing database files');
-    if (await aborts(task, flavour, dataErrors(task, DATA) ?? tempFileErrors(task))) return 1;
+    if (await aborts(task, flavour, newDataErrors(task) ?? tempFileErrors(task) ?? optionErrors(task))) return 1;
+    if (flavour === MYSQL) claimMemory(task);
     await task.work(3 * SECOND);
     task.fs.makeDirectory(`${DATA}/mysql`);
     task.fs.write(`${DATA}/mysql/general_log.CSV`, '');
+    saveVersion(task);
     await log('Database files initialized');
     if (variable('RANDOM_ROOT_PASSWORD') !== '') {
       password = task.env.random.hex(32);
       await log(`GENERATED ROOT PASSWORD: ${password}`);
     }
     const server = serverOf(task);
-    const run = (sql: string): Promise<unknown> => server.run('root', '', sql);
-    for (const name of ['information_schema', 'mysql', 'performance_schema', 'sys'])
-      await run(`CREATE DATABASE ${name}`);
-    await run(`CREATE USER 'root'@'%' IDENTIFIED BY ${quote(password)}`);
-    await run(`GRANT ALL ON *.* TO 'root'@'%'`);
-    const [database, user] = [variable('DATABASE'), variable('USER')];
-    // The script writes the root password between quotes into an option file. After a final newline, the closing quote is an option.
-    const failedClient = async (program: string): Promise<number> => {
-      // Since version 9, mysql skips that line, and sends a password that starts with the opening quote.
-      const isDenied = program === 'mysql' && parseInt(version) >= 9;
-      const denied = "ERROR 1045 (28000): Access denied for user 'root'@'localhost' (using password: YES)";
-      await task.printError(`${isDenied ? denied : `${program}: [ERROR] unknown option '--"'.`}\n`);
-      return isDenied ? 1 : 2;
-    };
-    const breaksClients = flavour === MYSQL && password.endsWith('\n') && task.fs.kind('/opt/bitnami') !== 'directory';
-    if (database !== '') {
-      await log(`Creating database ${database}`);
-      if (breaksClients) return failedClient('mysql');
-      await run(`CREATE DATABASE IF NOT EXISTS \`${database}\``);
-    }
-    if (user !== '' && variable('PASSWORD') !== '') {
-      await log(`Creating user ${user}`);
-      if (breaksClients) return failedClient('mysql');
-      await run(`CREATE USER ${quote(user)}@'%' IDENTIFIED BY ${quote(variable('PASSWORD'))}`);
-      if (database !== '') {
-        await log(`Giving user ${user} access to schema ${database}`);
-        await run(`GRANT ALL ON \`${database}\`.* TO ${quote(user)}@'%'`);
-      }
-    }
-    if (breaksClients) {
-      await log('Stopping temporary server');
-      await failedClient('mysqladmin');
-      await log('Unable to shut down server.', 'ERROR');
-      return 1;
-    }
+    const settings = { flavour, password, database, user, userPassword, log };
     try {
-      const failure = await initialize(task, server, { flavour, password, database, log });
+      const failure = (await createAccounts(task, server, settings)) ?? (await initialize(task, server, settings));
       if (failure !== undefined) return failure;
     } catch (error) {
       if (!(error instanceof SqlError)) throw error;
@@ -248,7 +212,67 @@ interface NewDatabase {
   readonly flavour: Flavour;
   readonly password: string;
   readonly database: string;
-  readonly log: (text: string) => Promise<void>;
+  readonly user: string;
+  readonly userPassword: string;
+  readonly log: (text: string, level?: string) => Promise<void>;
+}
+
+const ROOT_AS_USER = `MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user
+    Remove MYSQL_USER="root" and use one of the following to control the root user password:
+    - MYSQL_ROOT_PASSWORD
+    - MYSQL_ALLOW_EMPTY_PASSWORD
+    - MYSQL_RANDOM_ROOT_PASSWORD`;
+
+/** Returns whether the entrypoint continues. */
+async function checkUser(user: string, password: string, log: NewDatabase['log']): Promise<boolean> {
+  if (user === 'root') await log(ROOT_AS_USER, 'ERROR');
+  else if (user !== '' && password === '')
+    await log('MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created', 'Warn');
+  else if (user === '' && password !== '')
+    await log('MYSQL_PASSWORD specified, but missing MYSQL_USER; MYSQL_PASSWORD will be ignored', 'Warn');
+  return user !== 'root';
+}
+
+/** Returns an exit code if the entrypoint stops. Throws SqlError. */
+async function createAccounts(
+  task: Task,
+  server: SqlServer,
+  { flavour, password, database, user, userPassword, log }: NewDatabase,
+): Promise<number | undefined> {
+  const run = (sql: string): Promise<unknown> => server.run('root', '', sql);
+  for (const name of ['information_schema', 'mysql', 'performance_schema', 'sys']) await run(`CREATE DATABASE ${name}`);
+  await run(`CREATE USER 'root'@'%' IDENTIFIED BY ${quote(password)}`);
+  await run(`GRANT ALL ON *.* TO 'root'@'%'`);
+  // The script writes the root password between quotes into an option file. After a final newline, the closing quote is an option.
+  const failedClient = async (program: string): Promise<number> => {
+    // Since version 9, mysql skips that line, and sends a password that starts with the opening quote.
+    const isDenied = program === 'mysql' && parseInt(versionOf(task)) >= 9;
+    const denied = "ERROR 1045 (28000): Access denied for user 'root'@'localhost' (using password: YES)";
+    await task.printError(`${isDenied ? denied : `${program}: [ERROR] unknown option '--"'.`}\n`);
+    return isDenied ? 1 : 2;
+  };
+  const breaksClients = flavour === MYSQL && password.endsWith('\n') && task.fs.kind('/opt/bitnami') !== 'directory';
+  if (database !== '') {
+    await log(`Creating database ${database}`);
+    if (breaksClients) return failedClient('mysql');
+    await run(`CREATE DATABASE IF NOT EXISTS \`${database}\``);
+  }
+  if (user !== '' && userPassword !== '') {
+    await log(`Creating user ${user}`);
+    if (breaksClients) return failedClient('mysql');
+    await run(`CREATE USER ${quote(user)}@'%' IDENTIFIED BY ${quote(userPassword)}`);
+    if (database !== '') {
+      await log(`Giving user ${user} access to schema ${database}`);
+      await run(`GRANT ALL ON \`${database}\`.* TO ${quote(user)}@'%'`);
+    }
+  }
+  if (breaksClients) {
+    await log('Stopping temporary server');
+    await failedClient('mysqladmin');
+    await log('Unable to shut down server.', 'ERROR');
+    return 1;
+  }
+  return undefined;
 }
 
 function initialize(
@@ -292,16 +316,21 @@ const serve =
     if (flavour === MYSQL)
       await log(`0 [System] [MY-010116] [Server] /usr/sbin/mysqld (mysqld ${version}) starting as process ${task.pid}`);
     else await log(`0 [Note] Starting MariaDB ${version}-MariaDB-ubu2404 server_uid as process ${task.pid}`);
+    if (flavour === MYSQL) claimMemory(task);
     await task.work(SECOND / 2);
-    if (await aborts(task, flavour, tempFileErrors(task) ?? socketErrors(task))) return 1;
+    const errors = tempFileErrors(task) ?? oldDataErrors(task) ?? optionErrors(task) ?? socketErrors(task);
+    if (await aborts(task, flavour, errors)) return 1;
+    if (task.fs.isFile(`${DATA}/ibdata1`)) saveVersion(task);
     server.load();
     const replication = new Replication(task, server, DATA);
     for (const line of flavour.ready(version, port)) await log(line);
+    const addresses = optionsOf(task).get('bind_address')?.value;
     return serveUntilStopped(
       task,
       Number(port),
       (exchange) => task.env.spawn(() => server.answer(exchange)),
       () => log(flavour.stopped(version)),
+      { ip: addresses === undefined ? listenIp(task, Number(port)) : bindIp(task, addresses.split(',')) },
     );
   };
 

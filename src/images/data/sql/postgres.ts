@@ -1,23 +1,29 @@
 import { formatMicroTime } from '../../../lib/time.ts';
 import type { ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND } from '../../../sim/env.ts';
+import { accountFiles } from '../../../unix/accounts.ts';
 import { READ_ONLY } from '../../../unix/file-system.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { bitnami, entrypoint, flag, serveUntilStopped } from '../../common/server.ts';
-import {
-  firstMissing,
-  hasSetting,
-  isOfficial,
-  leaveRoot,
-  NOT_PERMITTED,
-  ownedDirectory,
-  RUN_LINK,
-} from '../../common/start-up.ts';
+import { hasSetting, isOfficial, NOT_PERMITTED, ownedDirectory, problemOf, RUN_LINK } from '../../common/start-up.ts';
 import { runInitFiles, withTemporaryServer } from '../init-files.ts';
 import type { Refusal } from './client.ts';
 import { SqlError } from './cursor.ts';
 import { withoutCopies } from './dump.ts';
+import {
+  authMethod,
+  boundIp,
+  createDirectories,
+  dataErrors,
+  dataOf,
+  HOME,
+  isNew,
+  majorOf,
+  saveAuthMethod,
+  SOCKETS,
+  versionOf,
+} from './postgres-start-up.ts';
 import { changeDatabases, databaseOf, pgDumpClient, pgIsReady, psql, typeName } from './psql.ts';
 import { statementsOf } from './script.ts';
 import { setting, SqlServer } from './server.ts';
@@ -71,15 +77,6 @@ function describe({ problem, subject, detail }: SqlError, sql: string): Refusal 
   return { code: 'ERROR', text: `${text}\n${start}${sql.split('\n')[before.length - 1] ?? ''}\n${pointer}` };
 }
 
-const versionOf = (task: Task): string => task.vars.get('PG_VERSION') ?? task.context.version ?? '';
-const majorOf = (version: string): string => version.trim().split('.')[0] ?? '';
-
-const HOME = '/var/lib/postgresql';
-/** Since version 18, each major version has its own directory. */
-const isNew = (task: Task): boolean => Number(majorOf(versionOf(task))) >= 18;
-const dataOf = (task: Task): string =>
-  task.path(task.vars.get('PGDATA') ?? (isNew(task) ? `${HOME}/${majorOf(versionOf(task))}/docker` : `${HOME}/data`));
-
 /** Explains why a volume of an earlier layout is useless. */
 const oldLayout = (
   place: string,
@@ -107,7 +104,7 @@ const oldLayout = (
 `;
 
 function serverOf(task: Task): SqlServer {
-  const trusts = task.vars.get('POSTGRES_HOST_AUTH_METHOD') === 'trust';
+  const trusts = authMethod(task) === 'trust';
   return new SqlServer(task, {
     journal: `${dataOf(task)}/pg_wal/000000010000000000000001`,
     version: `PostgreSQL ${versionOf(task)} on x86_64-pc-linux-gnu, compiled by gcc, 64-bit`,
@@ -129,31 +126,15 @@ function serverOf(task: Task): SqlServer {
   });
 }
 
-const SOCKETS = '/var/run/postgresql';
-
-/** The entrypoint's first step. Returns false after printing why it failed. */
-async function createDirectories(task: Task, data: string): Promise<boolean> {
-  const { fs } = task;
-  if (isOfficial(task, 'postgres')) {
-    const missing = fs.kind(data) === undefined ? firstMissing(fs, data) : undefined;
-    const problem = missing && fs.writeProblem(missing);
-    if (problem !== undefined) {
-      await task.printError(`mkdir: cannot create directory ‘${missing}’: ${problem}\n`);
-      return false;
-    }
-    if (fs.writeProblem(SOCKETS) === READ_ONLY)
-      await task.printError(`chmod: changing permissions of '${SOCKETS}': ${READ_ONLY}\n`);
-  }
-  // Before version 18, the image already has this directory.
-  const isOfImage = fs.kind(data) === undefined && data === `${HOME}/data`;
-  return leaveRoot(task, 'postgres', 'postgres', isOfImage ? [] : [data]);
-}
-
 /** Creates the data of a new volume. Models docker-library's docker-entrypoint.sh. */
 async function prepare(task: Task): Promise<number | undefined> {
   const data = dataOf(task);
   if (!(await createDirectories(task, data))) return 1;
-  if (task.fs.kind(`${data}/PG_VERSION`) === 'file') {
+  const accessProblem = problemOf(() => task.fs.list(data));
+  const isBitnami = task.fs.kind('/opt/bitnami') === 'directory';
+  if (accessProblem === undefined && task.fs.kind(`${data}/PG_VERSION`) === 'file') {
+    // Bitnami's entrypoint writes pg_hba.conf at every start.
+    if (isBitnami) saveAuthMethod(task);
     await task.print('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
     return undefined;
   }
@@ -176,39 +157,40 @@ async function prepare(task: Task): Promise<number | undefined> {
   await task.print(
     `The files belonging to this database system will be owned by user "postgres".\nThis user must also own the server process.\n\n`,
   );
-  if (task.fs.kind(data) === 'directory' && task.fs.list(data).length > 0) {
+  if (accessProblem !== undefined) {
+    await task.printError(`initdb: error: could not access directory "${data}": ${accessProblem}\n`);
+    return 1;
+  }
+  if (task.fs.list(data).length > 0) {
     const advice = task.fs.list(data).every((name) => name === 'lost+found')
       ? 'initdb: detail: It contains a lost+found directory, perhaps due to it being a mount point.\ninitdb: hint: Using a mount point directly as the data directory is not recommended.\nCreate a subdirectory under the mount point.'
       : `initdb: hint: If you want to create a new database system, either remove or empty the directory "${data}" or run initdb with an argument other than "${data}".`;
     await task.printError(`initdb: error: directory "${data}" exists but is not empty\n${advice}\n`);
     return 1;
   }
-  const { uid } = task.fs.user;
-  if (
-    isOfficial(task, 'postgres') &&
-    uid !== 0 &&
-    task.fs.kind(data) === 'directory' &&
-    task.fs.status(data).uid !== uid
-  ) {
+  if (isOfficial(task, 'postgres') && task.fs.status(data).uid !== task.fs.user.uid) {
     await task.print(`fixing permissions on existing directory ${data} ... `);
     await task.printError(`initdb: error: could not change permissions of directory "${data}": ${NOT_PERMITTED}\n`);
     return 1;
   }
   await task.print(`fixing permissions on existing directory ${data} ... ok\n`);
   await task.work(SECOND);
-  if (task.fs.kind(data) === undefined) task.fs.makeDirectory(data);
+  if (isOfficial(task, 'postgres')) task.fs.change(data, { mode: 0o700 });
   task.fs.makeDirectory(`${data}/pg_wal`);
   task.fs.write(`${data}/PG_VERSION`, `${majorOf(versionOf(task))}\n`);
+  saveAuthMethod(task);
   await task.print('running bootstrap script ... ok\nsyncing data to disk ... ok\n\n');
   const server = serverOf(task);
-  await server.run(user, '', `CREATE USER "${user}" WITH PASSWORD '${password.replaceAll("'", "''")}'`);
-  // Bitnami's image has an administrator beside the application's user.
-  const admin = setting(task, 'POSTGRES_POSTGRES_PASSWORD', 'POSTGRESQL_POSTGRES_PASSWORD');
-  if (admin !== '' && user !== 'postgres')
-    await server.run(user, '', `CREATE USER "postgres" WITH PASSWORD '${admin.replaceAll("'", "''")}'`);
-  for (const name of new Set(['postgres', 'template0', 'template1', database]))
-    await server.run(user, '', `CREATE DATABASE "${name}"`);
+  const createUser = (name: string, secret: string): Promise<unknown> =>
+    server.run(user, '', `CREATE USER ${quoteName(name)} WITH PASSWORD '${secret.replaceAll("'", "''")}'`);
   try {
+    // initdb reads only the first line of the password.
+    await createUser(user, isBitnami ? password : password.replace(/\r*\n[^]*/, ''));
+    // Bitnami's image has an administrator beside the application's user.
+    const admin = setting(task, 'POSTGRES_POSTGRES_PASSWORD', 'POSTGRESQL_POSTGRES_PASSWORD');
+    if (admin !== '' && user !== 'postgres') await createUser('postgres', admin);
+    for (const name of new Set(['postgres', 'template0', 'template1', database]))
+      await server.run(user, '', `CREATE DATABASE ${quoteName(name)}`);
     const failure = await initialize(task, server, { user, password, database });
     if (failure !== undefined) return failure;
   } catch (error) {
@@ -220,6 +202,8 @@ async function prepare(task: Task): Promise<number | undefined> {
   return undefined;
 }
 
+const quoteName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+
 const PRELUDE =
   'docker_process_sql() { psql -v ON_ERROR_STOP=1 --username "$POSTGRES_USER" --dbname "$POSTGRES_DB" "$@"; }; psql=(docker_process_sql)';
 
@@ -229,7 +213,7 @@ function initialize(
   { user, password, database }: Record<'user' | 'password' | 'database', string>,
 ): Promise<number | undefined> {
   task.vars.set('POSTGRES_USER', user).set('POSTGRES_PASSWORD', password).set('POSTGRES_DB', database);
-  // The real entrypoint has switched to this user, while the model remains root.
+  // The real entrypoint runs its scripts as this user, while the model runs them as root.
   if (!task.vars.has('PGUSER')) task.vars.set('PGUSER', 'postgres');
   const steps = {
     extension: '.sql',
@@ -273,6 +257,9 @@ const serve: Command = async (task) => {
     );
     return 2;
   }
+  const errors = dataErrors(task);
+  for (const [level, text] of errors) await log(text, level);
+  if (errors.length > 0) return 1;
   const written = majorOf(task.fs.read(`${dataOf(task)}/PG_VERSION`));
   if (written !== majorOf(version)) {
     await log('database files are incompatible with server', 'FATAL');
@@ -283,7 +270,8 @@ const serve: Command = async (task) => {
     return 1;
   }
   await log(`starting PostgreSQL ${version} on x86_64-pc-linux-gnu, compiled by gcc, 64-bit`);
-  await log(`listening on IPv4 address "0.0.0.0", port ${port}`);
+  const ip = boundIp(task);
+  await log(`listening on IPv4 address "${ip === task.env.ip ? '0.0.0.0' : ip}", port ${port}`);
   const hasOtherSocket = (): boolean =>
     hasSetting(task, /^-k|config[-_]file|unix[-_]socket[-_]director/, [`${dataOf(task)}/postgresql.conf`]);
   if (isOfficial(task, 'postgres') && task.fs.writeProblem(SOCKETS) === READ_ONLY && !hasOtherSocket()) {
@@ -303,12 +291,21 @@ const serve: Command = async (task) => {
       await log('received fast shutdown request');
       await log('database system is shut down');
     },
+    { ip },
   );
 };
 
 export const content: ImageContent = {
   account: 'postgres:999',
-  files: { ...RUN_LINK, ...ownedDirectory(HOME, 999, 0o1777) },
+  files: RUN_LINK,
+  variantFiles(_origin, version, distribution) {
+    const uid = distribution === 'alpine' ? 70 : 999;
+    return {
+      ...(distribution === 'alpine' && accountFiles(`postgres:${uid}`, 'ID=alpine')),
+      ...ownedDirectory(HOME, uid, 0o1777),
+      ...(Number(majorOf(version)) >= 18 ? {} : ownedDirectory(`${HOME}/data`, uid, 0o1777)),
+    };
+  },
   commands: {
     ...DEBIAN_COMMANDS,
     ...bitnami(

@@ -2,6 +2,7 @@ import { SECOND } from '../../../sim/env.ts';
 import { createHttpClient } from '../../../sim/net/http-client.ts';
 import { findHost } from '../../../unix/commands/find-host.ts';
 import type { Task } from '../../../unix/task.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import type { SqlServer } from './server.ts';
 import type { Result } from './store.ts';
 
@@ -32,7 +33,7 @@ export class Replication {
     this.#task = task;
     this.#server = server;
     this.#file = `${data}/master.info`;
-    this.#source = task.fs.kind(this.#file) === 'file' ? JSON.parse(task.fs.read(this.#file)) : NOTHING;
+    this.#source = task.fs.kind(this.#file) === 'file' ? readSaved(task, this.#file) : NOTHING;
     if (this.#source.running) this.#follow();
   }
 

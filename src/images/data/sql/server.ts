@@ -2,6 +2,7 @@ import { LimitError } from '../../../lib/limits.ts';
 import type { Exchange, HttpStream } from '../../../sim/net/http.ts';
 import type { Task } from '../../../unix/task.ts';
 import { sync } from '../../common/server.ts';
+import { readJournal } from '../../common/saved-data.ts';
 import { printWarnings, type Link, type Refusal } from './client.ts';
 import { Connection, type Entry } from './connection.ts';
 import { refused, SqlError } from './cursor.ts';
@@ -52,11 +53,8 @@ export class SqlServer {
 
   /** Repeats the statements of earlier runs. */
   load(): void {
-    const { fs } = this.#task;
-    if (fs.kind(this.#settings.journal) !== 'file') return;
-    for (const line of fs.read(this.#settings.journal).split('\n')) {
-      if (line === '') continue;
-      this.#redo(line);
+    for (const entries of readJournal<Entry | Entry[]>(this.#task, this.#settings.journal)) {
+      this.#redo(entries);
       this.position++;
     }
   }
@@ -73,8 +71,7 @@ export class SqlServer {
   }
 
   /** A replica may already have the databases and users that an entry creates. */
-  #redo(line: string): void {
-    const entries: Entry | Entry[] = JSON.parse(line);
+  #redo(entries: Entry | Entry[]): void {
     for (const { session, sql } of [entries].flat())
       try {
         execute(this.store, session, sql);
@@ -85,7 +82,7 @@ export class SqlServer {
 
   /** Repeats a statement of another server. */
   repeat(line: string): void {
-    this.#redo(line);
+    this.#redo(JSON.parse(line));
     this.#append(line);
   }
 
@@ -169,11 +166,13 @@ export class SqlServer {
   }
 }
 
-/** A setting from a variable, or from the file that `NAME_FILE` names. */
+/** A setting from a variable, or from the file that `NAME_FILE` names. Entrypoints read it before they leave root. */
 export function setting(task: Task, ...names: readonly string[]): string {
   for (const name of names) {
     const file = task.vars.get(`${name}_FILE`);
-    const value = task.vars.get(name) ?? (file === undefined ? undefined : task.fs.read(file).trimEnd());
+    const value =
+      task.vars.get(name) ??
+      (file === undefined ? undefined : task.context.fs.read(task.path(file)).replace(/\n+$/, ''));
     if (value !== undefined && value !== '') return value;
   }
   return '';

@@ -11,6 +11,7 @@ import type { HttpRequest, HttpResponse } from '../../../sim/net/http.ts';
 import type { Task } from '../../../unix/task.ts';
 import { ask } from '../../common/client.ts';
 import { componentEnv, sync } from '../../common/server.ts';
+import { readSaved } from '../../common/saved-data.ts';
 import { answer, listOf, manage, NOTHING, refuse, secondsOf, textOf, versioned, wordsOf, type Body } from './api.ts';
 import { hashOf, isAllowed, mountOf, type Capability, type State } from './state.ts';
 
@@ -41,7 +42,7 @@ export class Vault {
     this.#settings = settings;
     this.#leader = settings.node;
     const file = this.#file();
-    if (file !== undefined && task.fs.kind(file) === 'file') this.#state = JSON.parse(task.fs.read(file));
+    if (file !== undefined && task.fs.kind(file) === 'file') this.#state = readSaved(task, file);
   }
 
   get initialized(): boolean {

@@ -1,11 +1,29 @@
 // Finds targets in the cluster. Models discovery/kubernetes.
-import type { Container, EndpointSlice, Ingress, KubeObject, Node, Pod, Service } from '../../../api/types.gen.ts';
+import type {
+  Container,
+  Endpoints as EndpointsObject,
+  EndpointSlice,
+  Ingress,
+  KubeObject,
+  Node,
+  ObjectReference,
+  Pod,
+  Service,
+} from '../../../api/types.gen.ts';
 import { Ports } from '../../../api/ports.ts';
 import { isPodReady } from '../../../api/pods.ts';
 import { inClusterClient } from '../../../client/component-client.ts';
 import { createInformer } from '../../../client/create-informer.ts';
 import type { Informer } from '../../../client/contract.ts';
-import { EndpointSlices, Ingresses, Nodes, Pods, Services, type Resource } from '../../../client/resources.ts';
+import {
+  Endpoints,
+  EndpointSlices,
+  Ingresses,
+  Nodes,
+  Pods,
+  Services,
+  type Resource,
+} from '../../../client/resources.ts';
 import type { Env } from '../../../sim/env.ts';
 import type { Labels } from './labels.ts';
 
@@ -128,48 +146,63 @@ interface Neighbours {
 
 const SERVICE_NAME = 'kubernetes.io/service-name';
 
-/** `role`: endpoints or endpointslice. They have the same contents under different names. */
-function ofSlice(slice: EndpointSlice, role: string, { service, pod }: Neighbours): Targets {
-  const { namespace = '', labels = {} } = slice.metadata;
-  const owner = labels[SERVICE_NAME] ?? '';
-  const found = service(namespace, owner);
-  const isSlice = role === 'endpointslice';
-  const own = isSlice ? described(slice, role) : meta({ namespace, endpoints_name: owner });
-  const common = { ...own, ...(found && aboutService(found)) };
-  return (slice.endpoints ?? []).flatMap(({ addresses, conditions, targetRef, nodeName, hostname }) =>
-    (slice.ports ?? []).map(({ name, port, protocol }) => {
-      const ready = conditions?.ready !== false;
-      const about = isSlice
-        ? meta({
-            endpointslice_port: port,
-            endpointslice_port_name: name ?? '',
-            endpointslice_port_protocol: protocol,
-            endpointslice_address_type: slice.addressType,
-            endpointslice_endpoint_conditions_ready: ready,
-            endpointslice_address_target_kind: targetRef?.kind,
-            endpointslice_address_target_name: targetRef?.name,
-          })
-        : meta({
-            endpoint_port_name: name ?? '',
-            endpoint_port_protocol: protocol,
-            endpoint_ready: ready,
-            endpoint_node_name: nodeName,
-            endpoint_hostname: hostname,
-            endpoint_address_target_kind: targetRef?.kind,
-            endpoint_address_target_name: targetRef?.name,
-          });
-      const behind = targetRef?.kind === 'Pod' ? pod(namespace, targetRef.name ?? '') : undefined;
-      const container = behind?.spec.containers.find(({ ports }) => ports?.some((each) => each.containerPort === port));
-      const containerPort = container?.ports?.find((each) => each.containerPort === port);
-      return {
+function ofEndpoints(endpoints: EndpointsObject, neighbours: Neighbours): Targets {
+  const { namespace = '', name } = endpoints.metadata;
+  const service = neighbours.service(namespace, name);
+  const common = { ...described(endpoints, 'endpoints'), ...(service && aboutService(service)) };
+  return (endpoints.subsets ?? []).flatMap(({ addresses = [], notReadyAddresses = [], ports = [] }) =>
+    [...addresses, ...notReadyAddresses].flatMap((address) =>
+      ports.map(({ name: portName, port, protocol }) => ({
         ...common,
-        ...about,
-        ...(behind && aboutPod(behind)),
-        ...(container && aboutContainer(container, containerPort)),
-        [ADDRESS]: `${addresses[0] ?? ''}:${port ?? ''}`,
-      };
-    }),
+        ...meta({
+          endpoint_port_name: portName ?? '',
+          endpoint_port_protocol: protocol,
+          endpoint_ready: addresses.includes(address),
+          endpoint_node_name: address.nodeName,
+          endpoint_hostname: address.hostname,
+          endpoint_address_target_kind: address.targetRef?.kind,
+          endpoint_address_target_name: address.targetRef?.name,
+        }),
+        ...aboutBackend(neighbours, namespace, address.targetRef, port),
+        [ADDRESS]: `${address.ip}:${port}`,
+      })),
+    ),
   );
+}
+
+function ofSlice(slice: EndpointSlice, neighbours: Neighbours): Targets {
+  const { namespace = '', labels = {} } = slice.metadata;
+  const service = neighbours.service(namespace, labels[SERVICE_NAME] ?? '');
+  const common = { ...described(slice, 'endpointslice'), ...(service && aboutService(service)) };
+  return (slice.endpoints ?? []).flatMap(({ addresses, conditions, targetRef }) =>
+    (slice.ports ?? []).map(({ name, port, protocol }) => ({
+      ...common,
+      ...meta({
+        endpointslice_port: port,
+        endpointslice_port_name: name ?? '',
+        endpointslice_port_protocol: protocol,
+        endpointslice_address_type: slice.addressType,
+        endpointslice_endpoint_conditions_ready: conditions?.ready !== false,
+        endpointslice_address_target_kind: targetRef?.kind,
+        endpointslice_address_target_name: targetRef?.name,
+      }),
+      ...aboutBackend(neighbours, namespace, targetRef, port),
+      [ADDRESS]: `${addresses[0] ?? ''}:${port ?? ''}`,
+    })),
+  );
+}
+
+/** The Pod behind an endpoint, and its container with that port. */
+function aboutBackend(
+  neighbours: Neighbours,
+  namespace: string,
+  target: ObjectReference | undefined,
+  port: number | undefined,
+): Labels {
+  const pod = target?.kind === 'Pod' ? neighbours.pod(namespace, target.name ?? '') : undefined;
+  const container = pod?.spec.containers.find(({ ports }) => ports?.some((each) => each.containerPort === port));
+  const containerPort = container?.ports?.find((each) => each.containerPort === port);
+  return { ...(pod && aboutPod(pod)), ...(container && aboutContainer(container, containerPort)) };
 }
 
 function ofIngress(ingress: Ingress): Targets {
@@ -188,6 +221,9 @@ function ofIngress(ingress: Ingress): Targets {
   );
 }
 
+/** The empty name stands for all namespaces. */
+const orAll = (namespaces: readonly string[]): readonly string[] => (namespaces.length === 0 ? [''] : namespaces);
+
 export interface Discovery {
   /** All targets of a role, with `__meta_kubernetes_…` labels. */
   targets(role: string, namespaces: readonly string[]): Targets;
@@ -199,17 +235,33 @@ export interface Discovery {
 export function discoverTargets(env: Env, changed: () => void): Discovery {
   const informers = new Map<string, Informer<KubeObject>>();
   const client = inClusterClient(env, { userAgent: 'Prometheus' });
+  const watch = <T extends KubeObject>(resource: Resource<T>, namespace: string): Informer<T> => {
+    const key = `${resource.plural}/${namespace}`;
+    const known = informers.get(key) as Informer<T> | undefined;
+    if (known !== undefined) return known;
+    const informer = createInformer(env, client, resource, namespace === '' ? {} : { namespace });
+    informers.set(key, informer as unknown as Informer<KubeObject>);
+    informer.onChange(changed);
+    informer.whenSynced(changed);
+    informer.start();
+    return informer;
+  };
   const objects = <T extends KubeObject>(resource: Resource<T>, namespaces: readonly string[]): readonly T[] =>
-    (namespaces.length === 0 || !resource.namespaced ? [''] : namespaces).flatMap((namespace) => {
-      const key = `${resource.plural}/${namespace}`;
-      const known = informers.get(key) as Informer<T> | undefined;
-      if (known !== undefined) return known.list();
-      const informer = createInformer(env, client, resource, namespace === '' ? {} : { namespace });
-      informers.set(key, informer as unknown as Informer<KubeObject>);
-      informer.onChange(changed);
-      informer.start();
-      return [];
-    });
+    orAll(namespaces).flatMap((namespace) => watch(resource, namespace).list());
+  /** Prometheus waits for the Services and Pods too, so it finds nothing if it may not list them. */
+  const withNeighbours = <T extends KubeObject>(
+    resource: Resource<T>,
+    namespace: string,
+    targetsOf: (object: T, neighbours: Neighbours) => Targets,
+  ): Targets => {
+    const [services, pods, own] = [watch(Services, namespace), watch(Pods, namespace), watch(resource, namespace)];
+    if (!services.synced || !pods.synced) return [];
+    const neighbours: Neighbours = {
+      service: (space, name) => services.get(`${space}/${name}`),
+      pod: (space, name) => pods.get(`${space}/${name}`),
+    };
+    return own.list().flatMap((object) => targetsOf(object, neighbours));
+  };
   return {
     stop() {
       for (const informer of informers.values()) informer.stop();
@@ -225,15 +277,10 @@ export function discoverTargets(env: Env, changed: () => void): Discovery {
           return objects(Pods, namespaces).flatMap(ofPod);
         case 'ingress':
           return objects(Ingresses, namespaces).flatMap(ofIngress);
-        default: {
-          const [services, pods] = [objects(Services, namespaces), objects(Pods, namespaces)];
-          const find = <T extends KubeObject>(all: readonly T[]) => {
-            const byName = new Map(all.map((each) => [`${each.metadata.namespace ?? ''}/${each.metadata.name}`, each]));
-            return (namespace: string, name: string): T | undefined => byName.get(`${namespace}/${name}`);
-          };
-          const neighbours = { service: find(services), pod: find(pods) };
-          return objects(EndpointSlices, namespaces).flatMap((slice) => ofSlice(slice, role, neighbours));
-        }
+        case 'endpoints':
+          return orAll(namespaces).flatMap((namespace) => withNeighbours(Endpoints, namespace, ofEndpoints));
+        default:
+          return orAll(namespaces).flatMap((namespace) => withNeighbours(EndpointSlices, namespace, ofSlice));
       }
     },
   };

@@ -236,7 +236,7 @@ class Builder implements Sources {
     const content = image && isAlpine({ files }) ? onAlpine(image, program) : image;
     const root = `${this.#root}/${this.stages.length}`;
     const own = content?.commands ?? {};
-    const ofContent = entry && contentFiles(content, originOf(entry.family), entry.release.version);
+    const ofContent = entry && contentFiles(content, originOf(entry.family), entry.release.version, distribution);
     const all = { ...('apt' in own ? distributionFiles('debian', '12.12') : {}), ...ofContent, ...files };
     const lower = new Map(Object.entries({ ...accountFiles(content?.account, all['/etc/os-release']), ...all }));
     if ('apk' in own)

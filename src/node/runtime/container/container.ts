@@ -14,7 +14,9 @@ import { FilesWithCgroup } from '../../../unix/cgroup-files.ts';
 import { ControlGroup } from '../../../unix/control-group.ts';
 import { serveTasks, taskSocket } from '../../../unix/processes/task-server.ts';
 import {
+  failureText,
   firstForkedPid,
+  Killed,
   lookUp,
   runTask,
   signalOf,
@@ -26,6 +28,7 @@ import {
   type Workload,
 } from '../../../unix/task.ts';
 import { fileFailureNotes } from '../../../unix/file-notes.ts';
+import { BrokenPipe } from '../../../unix/pipe.ts';
 import { interruptGroup } from '../../../unix/terminal/interrupt.ts';
 import { ATTACH_PATH, primaryStreams } from '../../../unix/terminal/process-streams.ts';
 import { processUser } from './user.ts';
@@ -62,7 +65,7 @@ export interface ContainerArgs {
 export function imageFiles(content: ImageContent, args: ContainerArgs): Map<string, string> {
   const files = {
     ...systemFiles(content.commands, args.distribution),
-    ...contentFiles(content, args.workload.origin, args.version),
+    ...contentFiles(content, args.workload.origin, args.version, args.distribution),
     ...args.files,
   };
   const lower = new Map(Object.entries({ ...accountFiles(content.account, files['/etc/os-release']), ...files }));
@@ -124,6 +127,7 @@ export function runContainer(
   serveHttp(env, taskSocket(env.name), serve, { protocol: 'cri' });
   if (primary === undefined) return;
   const first: Task = new Task(context, { argv: args.argv, vars, cwd: args.cwd, ...primary.streams });
+  env.onError((error) => handleBackgroundError(env, error));
   group.holdFiles(args.tmpfsBytes ?? 0);
   if (args.firstPid === undefined) context.nextPid = firstForkedPid(env);
   env.onSignal((signal) => first.signal(signal === 'SIGTERM' ? args.stopSignal : (signalOf(signal) ?? 'TERM')));
@@ -136,6 +140,17 @@ export function runContainer(
     const code = await runTask(first, found.command);
     primary.output.afterwards(() => env.exit(code));
   });
+}
+
+/** Servers do much of their work outside their command's own task. If a file fails them there, they exit with the reason. */
+function handleBackgroundError(env: Env, error: unknown): boolean {
+  // Only the work of a process that has ended stops.
+  if (error instanceof Killed || error instanceof BrokenPipe) return true;
+  const problem = failureText(error);
+  if (problem === undefined) return false;
+  env.print(`fatal error: ${problem}\n`, 'stderr');
+  env.exit(1);
+  return true;
 }
 
 export const searchOf = ({ env }: ContainerArgs): Search => ({ path: new Map(env).get('PATH'), byRuntime: true });
