@@ -1,4 +1,5 @@
 // The page's only listeners for keys. Elements still handle the keys that move within them, such as the arrows of a list.
+import { characterOf, isChord, type KeyPress } from './layouts.ts';
 
 /** Returns true if it has used the key. */
 export type KeyHandler = (event: KeyboardEvent) => boolean;
@@ -17,8 +18,8 @@ export const TEXT_FIELDS =
   'input:not([type="checkbox"]), textarea, [contenteditable], dialog, [role="menu"], .xterm, .monaco-editor';
 
 /** Alt-Backspace and Ctrl-Alt-W stand in for Ctrl-W, which browsers reserve. AltGr-W has another `key` if it types a character. */
-export const deletesWord = ({ key, altKey, ctrlKey }: KeyboardEvent): boolean =>
-  altKey && (key === 'Backspace' || (ctrlKey && key.toLowerCase() === 'w'));
+export const deletesWord = (event: KeyboardEvent): boolean =>
+  event.altKey && (event.key === 'Backspace' || (event.ctrlKey && characterOf(event).toLowerCase() === 'w'));
 export const CTRL_W = '\x17';
 
 const stages: Record<Stage, readonly KeyHandler[]> = { typing: [], mode: [], command: [] };
@@ -49,15 +50,11 @@ export const isIn = ({ target }: Event, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null;
 
 /** The key in the form of `aria-keyshortcuts`, such as `G`, `Space` or `Control+Z`. Meta counts as Control. Undefined: another chord. */
-export function keyOf(
-  event: Pick<KeyboardEvent, 'key' | 'keyCode' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>,
-): string | undefined {
-  const { key, keyCode, ctrlKey, metaKey, altKey, shiftKey } = event;
-  const letter = /^[a-z]$/i.test(key) ? key.toUpperCase() : undefined;
-  if (altKey) return undefined;
-  if (!ctrlKey && !metaKey) return letter ?? (key === ' ' ? 'Space' : key);
-  // The key's code is the same in layouts without Latin letters.
-  return shiftKey ? undefined : `Control+${letter ?? String.fromCharCode(keyCode)}`;
+export function keyOf(event: KeyPress): string | undefined {
+  const key = characterOf(event);
+  const name = /^[a-z]$/i.test(key) ? key.toUpperCase() : key;
+  if (!isChord(event)) return key === ' ' ? 'Space' : name;
+  return event.altKey || event.shiftKey ? undefined : `Control+${name}`;
 }
 
 function listen(): void {

@@ -1,13 +1,12 @@
 import { useEffect } from 'react';
 import { recall, remember } from '../base/remembered.ts';
 import { isIn, keyOf, takeKeys, TEXT_FIELDS } from './keyboard.ts';
+import { characterOf, isChord, noteDeadShortcut } from './layouts.ts';
 import { typingOf } from './page-typing.ts';
 import { useCommandContext, useRegistry, type Command, type CommandContext } from './registry.ts';
 import type { Meaning, Typing } from './typing.ts';
 
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'AltGraph', 'Meta', 'CapsLock']);
-
-const isChord = (event: KeyboardEvent): boolean => event.ctrlKey || event.metaKey || event.altKey;
 
 let hasCharacterKeys = recall('character-keys') !== 'off';
 
@@ -55,7 +54,7 @@ export function useShortcuts(): void {
 }
 
 function commandOf(event: KeyboardEvent, context?: CommandContext): Command | undefined {
-  if (!hasCharacterKeys && event.key.length === 1 && !isChord(event)) return undefined;
+  if (!hasCharacterKeys && characterOf(event).length === 1 && !isChord(event)) return undefined;
   const key = keyOf(event);
   if (key === undefined) return undefined;
   const applies = (command: Command): boolean => context === undefined || command.applies?.(context, event) !== false;
@@ -77,13 +76,14 @@ function meaningOf(event: KeyboardEvent): Meaning {
   // A letter would choose an option, and some options run commands.
   if (isIn(event, 'select')) return 'none';
   if (isIn(event, '[data-own-keys]')) return 'list';
-  const command = /^[a-z]$/i.test(event.key) ? commandOf(event) : undefined;
+  const command = /^\p{L}$/u.test(event.key) ? commandOf(event) : undefined;
   return command === undefined ? 'none' : command.letter === 'arms' ? 'fault' : 'other';
 }
 
 function press(context: CommandContext, event: KeyboardEvent): boolean {
   const command = commandOf(event, context);
   if (command === undefined) return false;
+  if (event.key === 'Dead') noteDeadShortcut();
   const typing = typingOf(context.run);
   if (command.letter === 'waits') typing.hold(() => command.act(context));
   else if (!event.repeat || !isChord(event)) {

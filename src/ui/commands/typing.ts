@@ -12,7 +12,7 @@ const COMMANDS =
 const beginsCommand = (word: string): boolean =>
   /^k [a-il-z]$/.test(word) || (word.length > 1 && COMMANDS.some((command) => command.startsWith(word)));
 
-const isLetter = (key: string): boolean => /^[a-z]$/i.test(key);
+const isLetter = (key: string): boolean => /^\p{L}$/u.test(key);
 const CONTROLS: Readonly<Record<string, string>> = { Enter: '\r', Backspace: '\x7f' };
 /** They move the map or the playhead while a fault waits for its target. */
 const AIMING = '+-0,.`[]';

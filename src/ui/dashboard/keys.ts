@@ -1,5 +1,6 @@
 import type { KeyboardEvent } from 'react';
 import type { ApiResource } from '../../cli/kubectl/discovery.ts';
+import { characterOf, isChord } from '../commands/layouts.ts';
 import { actionsFor, copy, perform } from './actions.ts';
 import { argumentsOf, type Cluster } from './cluster.ts';
 import { targetsOf, useDashboard } from './dashboard-store.ts';
@@ -30,20 +31,22 @@ export function press(event: KeyboardEvent, { cluster, kinds, readOnly }: Surrou
   const { set, go, back, order, wide, chosen, places } = state;
   const isField = event.target instanceof HTMLElement && event.target.matches('input, select, textarea');
   const isButton = event.target instanceof HTMLElement && event.target.matches('button');
-  if (isField || event.altKey || event.metaKey || (isButton && event.key === ' ')) return false;
-  if (event.ctrlKey) {
-    if (event.key === '\\') {
+  const key = characterOf(event);
+  if (isField || (isButton && key === ' ')) return false;
+  if (isChord(event)) {
+    if (event.altKey || event.metaKey) return false;
+    if (key === '\\') {
       set({ marked: new Map() });
       return true;
     }
-    if (event.key === 'd') return act('ctrl-d');
-    if (event.key === 'k' && chosen?.reference.type === 'pods' && !readOnly) {
+    if (key === 'd') return act('ctrl-d');
+    if (key === 'k' && chosen?.reference.type === 'pods' && !readOnly) {
       void perform(cluster, ['delete', ...argumentsOf(chosen.reference), '--now', '--wait=false']);
       return true;
     }
     return false;
   }
-  switch (event.key) {
+  switch (key) {
     case ':':
       set({ bar: 'command' });
       return true;
@@ -55,7 +58,7 @@ export function press(event: KeyboardEvent, { cluster, kinds, readOnly }: Surrou
       return true;
     case '0':
     case '1':
-      set({ namespace: event.key === '0' ? '' : 'default', chosen: undefined, marked: new Map() });
+      set({ namespace: key === '0' ? '' : 'default', chosen: undefined, marked: new Map() });
       return true;
     case 'w':
       set({ wide: !wide });
@@ -77,29 +80,29 @@ export function press(event: KeyboardEvent, { cluster, kinds, readOnly }: Surrou
     case 'o':
       return jump('nodes', chosen?.node);
   }
-  const column = event.shiftKey ? SORTS[event.key] : undefined;
+  const column = event.shiftKey ? SORTS[key] : undefined;
   if (column !== undefined) {
     set({ order: { column, descending: order?.column === column && !order.descending } });
     return true;
   }
-  if (act(event.key)) return true;
-  if ((event.key === 'c' || event.key === 'n') && chosen !== undefined) {
+  if (act(key)) return true;
+  if ((key === 'c' || key === 'n') && chosen !== undefined) {
     const { name, namespace } = chosen.reference;
-    copy(event.key === 'c' ? name : namespace);
+    copy(key === 'c' ? name : namespace);
   }
   // A letter without a meaning here must not break something on the map.
-  return /^[a-z2-9 ]$/i.test(event.key);
+  return /^[a-z2-9 ]$/i.test(key);
 
   /** `s` is a shell for what runs, and scales everything else, as in k9s. */
-  function act(key: string): boolean {
+  function act(name: string): boolean {
     const all = targetsOf(state);
     const [first] = all;
     const action = actionsFor(all, kinds, readOnly).find(
-      (one) => (one.key === 'F' ? 'F' : one.key.toLowerCase()) === key,
+      (one) => (one.key === 'F' ? 'F' : one.key.toLowerCase()) === name,
     );
     if (action === undefined || first === undefined) return false;
     const run = (): void => action.run(cluster, first, all);
-    if (action.changes && key.length === 1 && cluster.unlessTyping !== undefined) cluster.unlessTyping(run);
+    if (action.changes && name.length === 1 && cluster.unlessTyping !== undefined) cluster.unlessTyping(run);
     else run();
     return true;
   }

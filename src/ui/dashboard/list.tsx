@@ -6,6 +6,7 @@ import { compareStrings } from '../../lib/order.ts';
 import { PodMark } from '../machines/pod-mark.tsx';
 import type { Cluster } from './cluster.ts';
 import { EVERYTHING, KINDS, OVERVIEW, useDashboard, type Chosen, type ListPlace } from './dashboard-store.ts';
+import { characterOf } from '../commands/layouts.ts';
 import css from './dashboard.module.css';
 import type { Meta } from './follow-table.ts';
 import {
@@ -235,7 +236,7 @@ function Items({ listing, cluster, kinds }: ItemsProps): ReactNode {
       event.stopPropagation();
       return open(shown[index], kinds);
     }
-    const step = STEPS[event.key];
+    const step = STEPS[characterOf(event)];
     if (step === undefined) return;
     event.preventDefault();
     event.stopPropagation();

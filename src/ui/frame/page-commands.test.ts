@@ -6,7 +6,7 @@ import { PAGE_COMMANDS } from './page-commands.ts';
 
 const ALL = [...PAGE_COMMANDS, ...BRANCH_COMMANDS];
 const repeated = (texts: readonly string[]) => texts.filter((text, i) => texts.indexOf(text) !== i);
-const NONE = { keyCode: 0, ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
+const NONE = { code: '', ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 
 it('gives no key and no name to two commands', () => {
   expect(repeated(ALL.flatMap(({ key }) => key ?? []))).toEqual([]);
@@ -21,8 +21,8 @@ it.each([
   [{ key: ' ' }, 'Space'],
   [{ key: 'z', metaKey: true }, 'Control+Z'],
   // A Russian and a German keyboard.
-  [{ key: 'я', keyCode: 90, ctrlKey: true }, 'Control+Z'],
-  [{ key: 'y', keyCode: 90, ctrlKey: true }, 'Control+Y'],
+  [{ key: 'я', code: 'KeyZ', ctrlKey: true }, 'Control+Z'],
+  [{ key: 'y', code: 'KeyZ', ctrlKey: true }, 'Control+Y'],
   [{ key: 'Z', ctrlKey: true, shiftKey: true }, undefined],
   [{ key: 'g', altKey: true }, undefined],
 ])('reads the key of %j', (event, key) => expect(keyOf({ ...NONE, ...event })).toBe(key));

@@ -1,6 +1,7 @@
 // Keys reach vim as a terminal encodes them, so those typed ahead and those typed into the editor share one queue.
 import { PASTED } from '../../../lib/line-editor.ts';
 import { CTRL_W, deletesWord } from '../../commands/keyboard.ts';
+import { characterOf } from '../../commands/layouts.ts';
 
 const SPECIAL_KEYS: readonly (readonly [browser: string, terminal: string, vim: string])[] = [
   ['Escape', '\x1b', '<Esc>'],
@@ -29,7 +30,8 @@ export function encodeKey(event: KeyboardEvent): string | undefined {
   if (special !== undefined) return special[1];
   // Windows reports AltGr as Ctrl+Alt.
   if (!ctrlKey || altKey) return [...key].length === 1 ? key : undefined;
-  return /^[a-z[]$/i.test(key) && !shiftKey ? String.fromCharCode(key.charCodeAt(0) & 0x1f) : undefined;
+  const character = characterOf(event);
+  return /^[a-z[]$/i.test(character) && !shiftKey ? String.fromCharCode(character.charCodeAt(0) & 0x1f) : undefined;
 }
 
 /** The key in vim's notation. */
