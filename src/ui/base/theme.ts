@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import { recall, remember } from './remembered.ts';
+import { followWindowSize } from './text-size.ts';
 
 export type Theme = 'light' | 'dark';
 
@@ -22,6 +23,7 @@ export function startTheme(): void {
   };
   for (const query of [system, forced]) query.addEventListener('change', update);
   update();
+  followWindowSize();
 }
 
 function show(theme: Theme): void {
