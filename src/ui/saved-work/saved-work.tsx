@@ -4,7 +4,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { parseInput } from '../../cli/terminal/messages.ts';
 import { textToBytes } from '../../lib/byte-text.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
-import { visibleFiles, type Files } from '../session/laptop-files.ts';
+import { isToolState, visibleFiles, type Files } from '../session/laptop-files.ts';
 import { messageOf } from '../session/messages.ts';
 import { parseSavedRun, type SavedRun } from '../session/saved-run.ts';
 import { listSavedRuns, unsaved, useWrites } from '../session/saved-runs.ts';
@@ -81,7 +81,7 @@ export function RunDownloads({
 
 /** The files that the user made or changed. A draft has a name of its own if its file exists, too. */
 export function ownFiles({ files, drafts }: EarlierWork): Files {
-  const all = visibleFiles(files);
+  const all = new Map([...visibleFiles(files)].filter(([path]) => !isToolState(path)));
   for (const [path, text] of drafts) all.set(all.has(path) ? `${path}.draft` : path.replace(/^\/+/, ''), text);
   return all;
 }

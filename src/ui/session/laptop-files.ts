@@ -26,6 +26,12 @@ export function followLaptop({ hosts }: Machines, disk: () => Files): () => Map<
   };
 }
 
+/** What docker, minikube, k3d, Helm, kubectx and kubens keep for themselves. */
+const TOOL_STATE =
+  /^(?:\.docker\/images\.json$|\.minikube\/|\.cache\/|\.(?:config|local\/share)\/(?:helm|k3d)\/|\.kube\/(?:kubectx$|kubens\/))/;
+
+export const isToolState = (path: string): boolean => TOOL_STATE.test(path);
+
 /** The disk marks a removed sample with such a file. */
 const WHITEOUT = /(^|\/)\.wh\.([^/]+)$/;
 
