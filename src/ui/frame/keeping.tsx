@@ -24,6 +24,7 @@ import { GradesCard } from '../homework/grades-card.tsx';
 import { HandInCard, PlatformCard } from '../homework/platform-status.tsx';
 import { MonkeyLayer } from '../monkey/monkey-layer.tsx';
 import css from '../widgets/keeping.module.css';
+import { Modal } from '../widgets/modal.tsx';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
 import { download } from '../base/save-file.ts';
@@ -38,6 +39,11 @@ import { BootCard } from './boot-card.tsx';
 
 const CourseDialog = late(async () => (await import('../lessons/course-dialog.tsx')).CourseDialog);
 const EditorDialog = late(async () => (await import('../lessons/editor-dialog.tsx')).EditorDialog);
+const LOADING_EDITOR = (
+  <Modal title="Loading the lesson editor">
+    <progress aria-label="loading" />
+  </Modal>
+);
 const StartDialog = late(async () => (await import('../lab-start/start-dialog.tsx')).StartDialog);
 const AssignmentDialog = late(async () => (await import('../homework/assignment-dialog.tsx')).AssignmentDialog);
 const HomeworkDialog = late(async () => (await import('../homework/homework-dialog.tsx')).HomeworkDialog);
@@ -97,7 +103,11 @@ export function Keeping(): ReactNode {
       {dialog === 'saved' && <SavedRunsDialog />}
       <Suspense>
         {dialog === 'lessons' && <CourseDialog />}
-        {dialog === 'lesson-editor' && <EditorDialog />}
+        {dialog === 'lesson-editor' && (
+          <Suspense fallback={LOADING_EDITOR}>
+            <EditorDialog />
+          </Suspense>
+        )}
         {dialog === 'lab-start' && <StartDialog />}
         {dialog === 'assignment' && <AssignmentDialog />}
         {dialog === 'homework' && <HomeworkDialog />}

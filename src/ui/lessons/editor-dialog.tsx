@@ -1,4 +1,4 @@
-import { useDeferredValue, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { draftOf } from '../../course/draft.ts';
 import type { Mistake } from '../../course/lesson.ts';
 import { parseLesson } from '../../course/parse.ts';
@@ -55,8 +55,7 @@ export function EditorDialog(): ReactNode {
     code.current = made;
     return () => made.dispose();
   }, [first]);
-  const settled = useDeferredValue(text);
-  const parsed = useMemo(() => parseLesson(settled), [settled]);
+  const parsed = useMemo(() => parseLesson(text), [text]);
   const check = lastCheck?.text === text ? lastCheck : undefined;
   const mistakes = check?.report?.mistakes ?? parsed.mistakes;
   useEffect(() => code.current?.mark(mistakes), [mistakes]);
