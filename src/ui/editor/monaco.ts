@@ -84,6 +84,19 @@ function indentOnEnter(code: Code): void {
   code.onDidDispose(() => action.dispose());
 }
 
+/**
+ * Monaco gives screen readers a hidden copy of the selection, and replaces the middle of a long one with an ellipsis. If the browser reports
+ * that copy's selection late, Monaco takes it for the user's, and shortens the real selection to its length.
+ */
+function keepLongSelections(code: Code): void {
+  const ignoreAbridged = (event: Event): void => {
+    const selection = code.hasTextFocus() ? getSelection() : null;
+    if (selection?.rangeCount && selection.getRangeAt(0).toString().includes('…')) event.stopImmediatePropagation();
+  };
+  addEventListener('selectionchange', ignoreAbridged, true);
+  code.onDidDispose(() => removeEventListener('selectionchange', ignoreAbridged, true));
+}
+
 function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
   return [
     {
@@ -162,6 +175,7 @@ export function createCode(element: HTMLElement, options?: monaco.editor.IStanda
     ...options,
   });
   indentOnEnter(code);
+  keepLongSelections(code);
   return code;
 }
 
