@@ -41,7 +41,15 @@ export function useCode(
       const value = model.getValue();
       work.setDraft(path, value === text ? undefined : value);
     });
-    return () => changes.dispose();
+    // The draft has got another name, which leaves the file's own text.
+    const stopFollowing = work.state.subscribe(({ drafts }, before) => {
+      const hasMoved = editId === undefined && before.drafts.has(path) && !drafts.has(path);
+      if (hasMoved && model.getValue() !== text) model.setValue(text);
+    });
+    return () => {
+      changes.dispose();
+      stopFollowing();
+    };
   }, [work, path, text, syntax, editId]);
   return code;
 }

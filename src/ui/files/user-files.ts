@@ -3,6 +3,7 @@ import { parseRecording } from '../../recording/recording.ts';
 import { textToBytes } from '../../lib/byte-text.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { isProgressFile, MAX_PROGRESS_BYTES, openProgress } from '../saved-work/progress.ts';
+import { inputs } from '../session/inputs.ts';
 import type { Files } from '../session/laptop-files.ts';
 import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
@@ -92,8 +93,15 @@ export async function writeFiles(run: Run, files: Files, remark = ''): Promise<v
   closeDialog(run);
   const [first] = files.keys();
   const copied = `Copied ${files.size === 1 ? first : `${files.size} files`} to the laptop's home directory${remark}`;
+  const { work } = run.acting(inputs.file(first ?? '', '')) ?? run;
+  const asides = [...files].flatMap(([path, text]) => work.setDraftAside(path, text) ?? []);
   const install = await installCommand(files);
-  tell(run, install === undefined ? copied : `${copied}. To install the chart, run: ${install}`);
+  const sentences = [
+    copied,
+    ...(asides.length === 0 ? [] : [`The editor has your unsaved text as ${asides.join(', ')}`]),
+    ...(install === undefined ? [] : [`To install the chart, run: ${install}`]),
+  ];
+  tell(run, sentences.join('. '));
 }
 
 /** Reads dropped files and folders. The caller must not wait before this call, because the browser then empties the transfer. */

@@ -8,7 +8,6 @@ import { actionsIn } from '../session/branches/actions.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
-import type { Run } from '../session/run.ts';
 import type { JudgedRun } from './judged-run.ts';
 import type { Pace } from './pace.ts';
 
@@ -90,7 +89,7 @@ async function showScript(judged: JudgedRun, script: Script, isWanted: () => boo
   const session = sessions.find((one) => judged.isFree(one)) ?? Math.max(...sessions) + 1;
   set({ sessions: [...new Set([...sessions, session])], left: { kind: 'terminal', session } });
   set({ large: false, largeLeft: false });
-  for (const command of script) if (command.kind === 'write') setDraftAside(run, command.path);
+  for (const command of script) if (command.kind === 'write') run.work.setDraftAside(command.path);
   const driver = await judged.drive(isWanted);
   const visible: Driver = {
     ...driver,
@@ -101,14 +100,6 @@ async function showScript(judged: JudgedRun, script: Script, isWanted: () => boo
     },
   };
   await runScript(script, judge, visible, session);
-}
-
-/** The editor would show the learner's unsaved text in place of the solution's file. */
-function setDraftAside({ work }: Run, path: string): void {
-  const draft = work.state.getState().drafts.get(path);
-  if (draft === undefined) return;
-  work.setDraft(path.replace(/[^/]*$/, 'my-$&'), draft);
-  work.setDraft(path, undefined);
 }
 
 /** Plays the solutions of the steps before this one at full speed. */

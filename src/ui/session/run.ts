@@ -56,6 +56,8 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
   const control = createControl(stores, (action) => run.acting(action));
   const terminals = new Terminals(stores.view);
   const work = new Work(options.recording, earlier, () => stores.trace.getState().live.model.story.story());
+  work.onDraftAside = (path, aside) =>
+    tell(stores, `A command changed ${path}. The editor has your unsaved text as ${aside}.`);
   const downloads = new Downloads(!work.isOwn, control.answer);
   terminals.playsRecording(options.recording !== undefined);
   terminals.answerWith({

@@ -6,6 +6,7 @@ import { ChoiceLog } from '../../sim/choices.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
 import type { Report } from './hub.ts';
+import { inputs } from './inputs.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
 
 /** Work that a new run takes over. */
@@ -54,6 +55,8 @@ export class Work {
   setUpUntil: Micros = -1;
   /** When the builder's set-up ended. Recordings carry it, so that links and saved runs reopen with the tray and the goals. */
   builderStart: Micros | undefined;
+  /** A command has replaced a file whose draft now has another name. */
+  onDraftAside: ((path: string, aside: string) => void) | undefined;
   readonly #story: (() => Story) | undefined;
   #replayed: Recording | undefined;
   /** The earlier files stay in view until the laptop has them. */
@@ -103,7 +106,9 @@ export class Work {
       if (text === undefined) this.#disk.delete(path);
       else this.#disk.set(path, text);
     }
-    if (!this.#isRestoring) this.state.setState({ files: new Map(this.#disk) });
+    if (this.#isRestoring) return;
+    this.state.setState({ files: new Map(this.#disk) });
+    for (const [path, text] of files) if (text !== undefined) this.#noteWrite(path, text);
   }
 
   /** Announces an input of an example, which is not the user's work. */
@@ -119,6 +124,27 @@ export class Work {
     else drafts.set(path, text);
     this.state.setState({ drafts });
     this.#count();
+  }
+
+  /** Makes way for a file's new text, which the editor would hide behind the draft. Returns the draft's new name, if there was one. */
+  setDraftAside(path: string, text?: string): string | undefined {
+    const { files, drafts } = this.state.getState();
+    const draft = drafts.get(path);
+    if (draft === undefined || draft === text) return undefined;
+    let aside = path;
+    while (drafts.has(aside) || files.has(aside)) aside = aside.replace(/[^/]*$/, 'my-$&');
+    this.setDraft(aside, draft);
+    this.setDraft(path, undefined);
+    return aside;
+  }
+
+  /** The user may have typed on since a save, so only the writes of commands displace a draft. */
+  #noteWrite(path: string, text: string): void {
+    if (this.#replayed !== undefined || !this.state.getState().drafts.has(path)) return;
+    const save = inputs.file(path, text);
+    if (this.#inputs.some((input) => input.kind === 'text' && save.kind === 'text' && input.text === save.text)) return;
+    const aside = this.setDraftAside(path, text);
+    if (aside !== undefined) this.onDraftAside?.(path, aside);
   }
 
   /** The run has booted, or its replay has ended. Returns the earlier files that its laptop lacks. */
