@@ -1,4 +1,5 @@
 import type { ApiResource } from '../../cli/kubectl/discovery.ts';
+import { shellWord } from '../../lib/shell-word.ts';
 import { copyText } from '../base/copy-text.ts';
 import { argumentsOf, type Cluster, type Reference } from './cluster.ts';
 import { useDashboard, type Question } from './dashboard-store.ts';
@@ -43,6 +44,8 @@ function inNamespaces(all: readonly Reference[], command: (names: readonly strin
   const spaces = [...new Set(all.map(({ namespace }) => namespace))];
   return spaces.map((space) => [...command(argumentsOf(...all.filter(({ namespace }) => namespace === space)))]);
 }
+
+const commandLine = (argv: readonly string[]): string => ['kubectl', ...argv].map(shellWord).join(' ');
 
 function show(title: string, about: Reference, argv: readonly string[], follows = false): void {
   useDashboard.getState().go({ view: 'text', title, argv, about, follows });
@@ -107,9 +110,7 @@ export const ACTIONS: readonly Action[] = [
     applies: is('pods', 'nodes'),
     run(cluster, about) {
       const command =
-        about.type === 'nodes'
-          ? `ssh ${about.name}`
-          : `kubectl exec -it ${about.name}${about.namespace === 'default' ? '' : ` -n ${about.namespace}`} -- sh`;
+        about.type === 'nodes' ? `ssh ${about.name}` : `kubectl exec -it ${about.name} -n ${about.namespace} -- sh`;
       inTerminal(cluster, command);
     },
   },
@@ -122,7 +123,7 @@ export const ACTIONS: readonly Action[] = [
       const argv = ['edit', ...argumentsOf(about)];
       // The page's editor belongs to its terminals.
       if (cluster.type === undefined) void perform(cluster, argv);
-      else cluster.type(`kubectl ${argv.join(' ')}`);
+      else cluster.type(commandLine(argv));
     },
   },
   {
@@ -137,8 +138,8 @@ export const ACTIONS: readonly Action[] = [
         ask({
           text: `Scale ${nameOf(...all)}:`,
           confirm: 'Scale',
-          field: { label: 'replicas', value: value && (value.split(' ')[1] || '0'), type: 'number' },
-          run: (replicas) =>
+          fields: [{ label: 'replicas', value: value && (value.split(' ')[1] || '0'), type: 'number' }],
+          run: ([replicas]) =>
             void perform(cluster, ...inNamespaces(all, (names) => ['scale', ...names, `--replicas=${replicas}`])),
         }),
       ),
@@ -148,15 +149,7 @@ export const ACTIONS: readonly Action[] = [
     word: 'Set image',
     changes: true,
     applies: is('deployments', 'statefulsets', 'daemonsets'),
-    run: (cluster, about) =>
-      void valueOf(cluster, about, '{.spec.template.spec.containers[0].image}').then((value) =>
-        ask({
-          text: `New image for ${nameOf(about)}:`,
-          confirm: 'Set image',
-          field: { label: 'image', value, type: 'text' },
-          run: (image) => void perform(cluster, ['set', 'image', ...argumentsOf(about), `*=${image}`]),
-        }),
-      ),
+    run: (cluster, about) => void askForImages(cluster, about),
   },
   {
     key: 'F',
@@ -170,8 +163,12 @@ export const ACTIONS: readonly Action[] = [
         ask({
           text: `Forward a local port to ${nameOf(about)}:`,
           confirm: 'Forward',
-          field: { label: 'local:remote', value: `8080:${port}`, type: 'text' },
-          run: (ports) => inTerminal(cluster, `kubectl port-forward ${argumentsOf(about).join(' ')} ${ports} &`),
+          fields: [{ label: 'local:remote', value: `8080:${port}`, type: 'text' }],
+          run: ([ports = '']) =>
+            inTerminal(
+              cluster,
+              `${commandLine(['port-forward', ...argumentsOf(about), ...ports.trim().split(/\s+/)])} &`,
+            ),
         });
       });
     },
@@ -267,6 +264,33 @@ export function actionsFor(
 
 const DECODED = '{{range $name, $value := .data}}{{$name}}: {{$value | base64decode}}{{"\\n"}}{{end}}';
 
+/** One line for each container, with its name and its image. Init containers come last. */
+const IMAGES = ['containers', 'initContainers']
+  .map((list) => `{range .spec.template.spec.${list}[*]}{.name} {.image}{"\\n"}{end}`)
+  .join('');
+
+async function askForImages(cluster: Cluster, about: Reference): Promise<void> {
+  const lines = (await valueOf(cluster, about, IMAGES)).split('\n').filter((line) => line !== '');
+  // Without the containers' names there is nothing to set, and this shows why the request fails.
+  if (lines.length === 0) return perform(cluster, ['get', ...argumentsOf(about)]);
+  const containers = lines.map((line) => {
+    const [name = '', ...image] = line.split(' ');
+    return { name, image: image.join(' ') };
+  });
+  ask({
+    text: `New image for ${nameOf(about)}:`,
+    confirm: 'Set image',
+    fields: containers.map(({ name, image }) => ({ label: `image of ${name}`, value: image, type: 'text' })),
+    run(values) {
+      const changes = containers.flatMap(({ name, image }, index) => {
+        const wanted = values[index]?.trim() ?? image;
+        return wanted === image ? [] : `${name}=${wanted}`;
+      });
+      if (changes.length > 0) void perform(cluster, ['set', 'image', ...argumentsOf(about), ...changes]);
+    },
+  });
+}
+
 /** A field of an object, or '' if nobody answers. */
 async function valueOf(cluster: Cluster, about: Reference, path: string, ...flags: readonly string[]): Promise<string> {
   let value = '';
@@ -278,7 +302,7 @@ async function valueOf(cluster: Cluster, about: Reference, path: string, ...flag
 /** Runs commands one after the other and shows them with their output. */
 export async function perform(cluster: Cluster, ...commands: readonly (readonly string[])[]): Promise<void> {
   const { set } = useDashboard.getState();
-  const command = commands.map((argv) => `kubectl ${argv.join(' ')}`).join('; ');
+  const command = commands.map(commandLine).join('; ');
   let text = '';
   const say = (bad: boolean): void => set({ said: { command, text: text.trim(), bad } });
   set({ question: undefined, marked: new Map() });

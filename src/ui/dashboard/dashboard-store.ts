@@ -47,9 +47,15 @@ export interface Chosen {
 export interface Question {
   readonly text: string;
   readonly confirm: string;
-  /** The user fills it in. */
-  readonly field?: { readonly label: string; readonly value: string; readonly type: 'number' | 'text' } | undefined;
-  readonly run: (value: string) => void;
+  /** The user fills them in. */
+  readonly fields?: readonly Field[];
+  readonly run: (values: readonly string[]) => void;
+}
+
+interface Field {
+  readonly label: string;
+  readonly value: string;
+  readonly type: 'number' | 'text';
 }
 
 export interface DashboardState {

@@ -259,8 +259,8 @@ function Actions({
 }
 
 export function QuestionBar({ question }: { readonly question: Question }): ReactNode {
-  const { text, confirm, run, field } = question;
-  const [value, setValue] = useState(field?.value ?? '');
+  const { text, confirm, run, fields = [] } = question;
+  const [values, setValues] = useState(fields.map(({ value }) => value));
   const close = (): void => useDashboard.getState().set({ question: undefined });
   return (
     <form
@@ -272,23 +272,26 @@ export function QuestionBar({ question }: { readonly question: Question }): Reac
         event.preventDefault();
         focusList(event.currentTarget);
         close();
-        run(value);
+        run(values);
       }}
     >
       <span>{text}</span>
-      {field !== undefined && (
-        <input
-          autoFocus
-          type={field.type}
-          min={0}
-          required
-          aria-label={field.label}
-          value={value}
-          onChange={({ target }) => setValue(target.value)}
-          onFocus={({ target }) => target.select()}
-        />
-      )}
-      <button type="submit" autoFocus={field === undefined} className={css.button}>
+      {fields.map(({ label, type }, index) => (
+        <label key={label}>
+          {fields.length > 1 && <span translate="no">{label} </span>}
+          <input
+            autoFocus={index === 0}
+            type={type}
+            min={0}
+            required
+            aria-label={label}
+            value={values[index]}
+            onChange={({ target }) => setValues(values.with(index, target.value))}
+            onFocus={({ target }) => target.select()}
+          />
+        </label>
+      ))}
+      <button type="submit" autoFocus={fields.length === 0} className={css.button}>
         {confirm}
       </button>
       <button
