@@ -218,6 +218,11 @@ function next(text: string, cursor: number): number {
   return cursor + ([...text.slice(cursor, cursor + 2)][0]?.length ?? 0);
 }
 
+/** Adds a line that was entered in another way to the history. */
+export function withHistory(state: LineState, text: string): LineState {
+  return { ...state, ...remembered({ ...state, text }) };
+}
+
 function remembered({ text, history }: LineState): Pick<LineState, 'history' | 'place'> {
   const lines = text.trim() === '' || history.at(-1) === text ? history : [...history, text].slice(-KEPT_LINES);
   return { history: lines, place: lines.length };

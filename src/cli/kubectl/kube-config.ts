@@ -46,6 +46,11 @@ function merged(sources: readonly Source[]): KubeConfigFile {
   return bySection(current, (section) => [...sources].reverse().flatMap(({ file }) => Object.entries(file[section])));
 }
 
+/** The merged kubeconfig of these paths and texts. */
+export function mergedKubeConfig(files: readonly (readonly [path: string, text: string])[]): KubeConfigFile {
+  return merged(files.map(([path, text]) => ({ path, file: parseKubeConfig(text, path) })));
+}
+
 function resolved({ path, file }: Source): Source {
   const absolute = (entry: Obj): Obj => withPaths(entry, (each) => resolvePath(folderOf(path), each));
   const entries = (section: Section) =>

@@ -2,6 +2,8 @@ export { DIRECTORY_MARK } from '../../unix/attributes.ts';
 
 /** The home directory on the laptop. */
 export const HOME = '/home/user';
+/** Where a new shell starts. */
+export const LAPTOP_HOME = { host: 'laptop', cwd: HOME, home: HOME };
 /** Copies of the certificates for etcd that kubeadm has made on the control plane. */
 export const ETCD_PKI = `${HOME}/.etcd`;
 /** The administrator's kubeconfig. */

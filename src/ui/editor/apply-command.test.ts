@@ -27,3 +27,22 @@ it.each([
   ['server.js', undefined],
   ['app/Dockerfile', undefined],
 ])('applies %s with %s', (path, command) => expect(applyCommand(path, files)).toBe(command));
+
+it.each([
+  ['index.html', '<p>kind: Pod</p>', false],
+  ['logo.png', '\udc89PNG\r\n\0', false],
+  ['README.md', '# Notes\n\nTry this:\napiVersion: v1\nkind: Pod\n', false],
+  ['kind.yaml', 'kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\n', false],
+  ['k3d.yaml', 'apiVersion: k3d.io/v1alpha5\nkind: Simple\n', false],
+  ['kubeadm.yaml', 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n', false],
+  ['jane.yaml', 'apiVersion: v1\nkind: Config\n', false],
+  ['compose.yaml', 'services:\n  web: {image: nginx}\n', false],
+  ['package.json', '{"name": "shop"}', false],
+  ['pod.json', '{"apiVersion": "v1", "kind": "Pod"}', true],
+  ['pod.txt', '# A Pod\n---\napiVersion: v1\nkind: Pod\n', true],
+  ['new.yaml', '', true],
+  ['unfinished.yml', 'metadata:\n  name: a\n', true],
+  ['map.yaml', 'apiVersion: v1\nkind: ConfigMap\ndata:\n  a: |\n    apiVersion: kubeadm.k8s.io/v1beta4\n', true],
+])('offers Apply for %s with %j: %s', (path, text, isOffered) => {
+  expect(applyCommand(path, new Map(), text) !== undefined).toBe(isOffered);
+});

@@ -60,16 +60,18 @@ export function YamlEditor({ front }: { readonly front: boolean }): ReactNode {
   }, [front, code]);
 
   const save = (): Promise<boolean> => run.control.file(file, drafts.get(file) ?? files.get(file) ?? '');
-  const command = applyCommand(file, files);
+  const command = applyCommand(file, files, drafts.get(file));
   const apply = async (): Promise<void> => {
-    if (command !== undefined && (await save())) runInTerminal(run, [command]);
+    if (command !== undefined && (await save())) runInTerminal(run, [command], { usesContext: true });
   };
   const finish = (saves: boolean): void => {
     if (vimRef.current !== undefined) vimRef.current.close(saves);
     else if (edit !== undefined) void answerEdit(run, edit, saves ? source : undefined);
   };
+  // git tells binary files by this too.
+  const isBinary = (name: string): boolean => name.endsWith('.tgz') || files.get(name)?.includes('\0') === true;
   const names = [...files.keys(), ...drafts.keys()].filter(
-    (name) => !HIDDEN_FOLDER.test(name) && !name.startsWith('//') && !name.endsWith('.tgz'),
+    (name) => !HIDDEN_FOLDER.test(name) && !name.startsWith('//') && !isBinary(name),
   );
   const previewButton = chartFile !== undefined && <PreviewButton isOn={showsPreview} set={setShowsPreview} />;
 

@@ -51,7 +51,6 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   useEffect(() => chooseCharts(run, embedded), [run, embedded, isReady]);
   useEffect(() => chooseCutaway(run, embedded), [run, embedded, isReady]);
   useEffect(() => refuseDialogs(run), [run]);
-  useEffect(() => (hasLesson ? undefined : typeWithoutScreen(run)), [run, hasLesson]);
   return (
     <div
       className={`${css.embed} ${hasLesson ? css.lesson : ''} ${inspector ? css.beside : ''}`}
@@ -121,12 +120,6 @@ function refuseDialogs(run: Run): () => void {
     set({ dialog: undefined });
     if (toast?.bad !== true) tell(run, 'This only works on the full page. Use the link above to open it.');
   });
-}
-
-/** Buttons type their commands into a terminal, which only a lesson shows. */
-function typeWithoutScreen({ terminals, control }: Run): () => void {
-  terminals.setTypist({ lines: (lines) => lines.forEach((line) => void control.type(1, line)), keys: () => undefined });
-  return () => terminals.setTypist(undefined);
 }
 
 function Bar({ embedded: { title, source }, isReady }: Props): ReactNode {

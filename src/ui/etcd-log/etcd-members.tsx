@@ -3,7 +3,7 @@ import type { MemberRow } from '../../observe/selectors/etcd-members.ts';
 import { useRun } from '../session/use-run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 
-/** The actions of an operator on the members of etcd. Each action is typed into the terminal in front. */
+/** The actions of an operator on the members of etcd. Each action is typed into a terminal. */
 export function MemberActions({ rows }: { readonly rows: readonly MemberRow[] }): ReactNode {
   const run = useRun();
   if (rows.length === 0) return null;

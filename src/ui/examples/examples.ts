@@ -228,7 +228,7 @@ export const EXAMPLES: readonly Example[] = [
     pods: 4,
     steps: [
       step('Look up the name', 'kubectl exec deployment/frontend -- nslookup api.default.svc.cluster.local'),
-      step('Let only frontend in', 'kubectl apply -f examples/policy.yaml'),
+      step('Let only frontend in', 'kubectl apply -f examples/policy.yaml -n default'),
       step('Stop CoreDNS', 'kubectl scale deployment/coredns -n kube-system --replicas=0'),
       step('Start it', 'kubectl scale deployment/coredns -n kube-system --replicas=2'),
     ],

@@ -12,6 +12,7 @@ import { inputs } from '../session/inputs.ts';
 import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
+import { promptOf } from '../session/terminals.ts';
 
 /** After this virtual time, the set-up goes on without what it waits for. */
 const MAX_WAIT = 3 * MINUTE;
@@ -78,7 +79,7 @@ async function typeSetUp(run: Run, lines: readonly string[]): Promise<void> {
     const before = terminals.lastTurn(TERMINAL);
     const hasEnded = (): boolean => {
       const turn = terminals.lastTurn(TERMINAL);
-      return turn !== before && turn?.kind === 'prompt';
+      return turn !== before && promptOf(turn) !== undefined;
     };
     work.expectSetUp(inputs.line(TERMINAL, line));
     await control.type(TERMINAL, line);

@@ -4,7 +4,7 @@ import type { Part } from '../../course/lesson.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import type { Run } from '../session/run.ts';
-import { runInTerminal, showTerminal } from '../session/terminal-lines.ts';
+import { showTerminal, typeIntoTerminal } from '../session/terminal-lines.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -66,7 +66,7 @@ function commandButton(run: Run, code: string, language?: string): ReactNode {
     // The command must read what the learner sees in the editor.
     for (const [path, text] of unsavedFiles(run.work.state.getState().drafts))
       if (!(await run.control.file(path, text))) return;
-    if (start === undefined) return runInTerminal(run, lines);
+    if (start === undefined) return typeIntoTerminal(run, lines);
     showTerminal(run);
     // Ctrl-E and Ctrl-U empty the line.
     run.terminals.press(`\x05\x15${start}`);

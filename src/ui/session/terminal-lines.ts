@@ -1,8 +1,16 @@
+import { runCommands, type ButtonOptions } from './button-commands.ts';
 import { inputs } from './inputs.ts';
 import type { Run } from './run.ts';
 
-/** Types lines into the front terminal, as a person would. They appear on the screen and in the history. */
-export function runInTerminal(shown: Run, lines: readonly string[]): void {
+/** Runs a button's commands on the laptop. They appear on a terminal's screen and in its history. */
+export function runInTerminal(run: Run, lines: readonly string[], options?: ButtonOptions): void {
+  // The user wants to see the effect on the map.
+  run.view.getState().set({ largeLeft: false });
+  void runCommands(run, lines, options);
+}
+
+/** Types lines into the front terminal unchanged, as a person would. A lesson's text relies on the shell that its earlier lines left. */
+export function typeIntoTerminal(shown: Run, lines: readonly string[]): void {
   const run = shown.acting(inputs.line(0, lines[0] ?? ''));
   if (run === undefined) return;
   const { session, arriving } = run.state.getState();
@@ -10,7 +18,6 @@ export function runInTerminal(shown: Run, lines: readonly string[]): void {
     run.view.getState().set({ toast: { text: 'The cluster is still starting', bad: false } });
     return;
   }
-  // The user wants to see the effect on the map.
   run.view.getState().set({ largeLeft: false });
   showTerminal(run);
   run.terminals.type(lines);

@@ -39,6 +39,13 @@ interface Heard {
   readonly at: Micros;
 }
 
+/** A session's latest prompt, or the echo of the line that it is running. `sent`: the echo is due. Undefined: it hasn't been used. */
+export type Turn = Heard | 'sent' | undefined;
+
+export function promptOf(turn: Turn): Extract<TerminalOutput, { readonly kind: 'prompt' }> | undefined {
+  return typeof turn === 'object' && turn.message.kind === 'prompt' ? turn.message : undefined;
+}
+
 interface Log {
   readonly heard: Heard[];
   characters: number;
@@ -48,6 +55,8 @@ interface Log {
 export class Terminals {
   /** The half-typed line and the history of each screen. All branches share them. */
   typed = new Map<number, LineState>();
+  /** The lines of buttons that a screen has yet to add to its history. */
+  readonly buttonLines = new Set<string>();
   /** Empty while a recording plays. */
   readonly edits = createStore<readonly OpenEdit[]>(() => []);
   /** The sessions whose editor has loaded. */
@@ -63,6 +72,8 @@ export class Terminals {
   readonly #open = new Map<number, TerminalRequest>();
   /** Requests that the editor has, by session. */
   readonly #edited = new Map<number, OpenEdit>();
+  /** The sessions that haven't echoed their latest line. */
+  readonly #unechoed = new Set<number>();
   #nextEditId = 0;
   readonly #answerers: Answerers = {};
   /** A recording is playing. Its inputs contain the answers. */
@@ -136,10 +147,16 @@ export class Terminals {
     this.#typist?.lines(all);
   }
 
-  /** A session's latest prompt, or the echo of the line that it is running. Undefined: it hasn't been used. */
-  lastTurn(session: number): TerminalOutput | undefined {
+  lastTurn(session: number): Turn {
+    if (this.#unechoed.has(session)) return 'sent';
     const heard = this.#logs.get(session)?.heard ?? [];
-    return (heard.findLast(({ message: { kind } }) => kind === 'prompt' || kind === 'echo') ?? heard[0])?.message;
+    return heard.findLast(({ message: { kind } }) => kind === 'prompt' || kind === 'echo') ?? heard[0];
+  }
+
+  /** A line is on its way to the laptop. `sending` resolves to false if the run rejects it. */
+  expectEcho(session: number, sending: Promise<boolean>): void {
+    this.#unechoed.add(session);
+    void sending.then((isSent) => isSent || this.#unechoed.delete(session));
   }
 
   /** Reads an `output` record of the terminal program: lines of JSON. */
@@ -163,6 +180,7 @@ export class Terminals {
   #take({ message, at }: Heard): void {
     const { session } = message;
     this.#open.delete(session);
+    if (message.kind === 'echo') this.#unechoed.delete(session);
     this.#keep({ message, at });
     if (message.kind === 'edit' || message.kind === 'editor-closed') {
       if (message.kind === 'editor-closed') this.#edited.delete(session);

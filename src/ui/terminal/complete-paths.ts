@@ -1,4 +1,4 @@
-import { DIRECTORY_MARK, HOME } from '../../cli/terminal/home.ts';
+import { DIRECTORY_MARK, HOME, LAPTOP_HOME } from '../../cli/terminal/home.ts';
 import type { ShellPlace } from '../../cli/terminal/messages.ts';
 
 export interface Laptop {
@@ -10,8 +10,6 @@ export interface Laptop {
   /** The namespace of the current context. */
   readonly namespace?: string | undefined;
 }
-
-export const LAPTOP_HOME: ShellPlace = { host: 'laptop', cwd: HOME, home: HOME };
 
 /** The entries of the directory that the word points into. Directories end with a slash. */
 export function paths({ files, place, disk = [] }: Laptop, word: string): string[] {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LAPTOP_HOME } from '../../cli/terminal/home.ts';
 import { createWorld } from '../../observe/model/world.ts';
-import { LAPTOP_HOME } from './complete-paths.ts';
 import { completeLine } from './complete.ts';
 
 describe('completion', () => {

@@ -1,7 +1,7 @@
 import { CliError } from '../../cli/kubectl/errors.ts';
 import { parseKubeConfig } from '../../cli/kubectl/kube-config.ts';
 import { str } from '../../cli/kubectl/object.ts';
-import { LAPTOP_CONFIG } from '../../cli/terminal/home.ts';
+import { LAPTOP_CONFIG, LAPTOP_HOME } from '../../cli/terminal/home.ts';
 import type { ShellPlace } from '../../cli/terminal/messages.ts';
 import { samplesFor } from '../../cli/terminal/samples/index.ts';
 import type { World } from '../../observe/model/world.ts';
@@ -12,7 +12,7 @@ import { clusterToolCandidates } from './complete-cluster-tools.ts';
 import { faultCandidates } from './complete-fault.ts';
 import { helmCandidates } from './complete-helm.ts';
 import { kubectlCandidates, names, namespaceOf } from './complete-kubectl.ts';
-import { LAPTOP_HOME, paths, type Laptop } from './complete-paths.ts';
+import { paths, type Laptop } from './complete-paths.ts';
 
 export interface Completion {
   /** The unambiguous addition. */

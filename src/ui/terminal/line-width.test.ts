@@ -5,7 +5,7 @@ const HEAD = 'NAME   READY   STATUS    LABELS';
 const line = (length: number) => 'x'.repeat(length);
 
 function after(...lines: string[]) {
-  const width = new LineWidth();
+  const width = new LineWidth((text) => text.length);
   for (const one of lines) {
     if (one === '$') width.prompt();
     else width.print(one);

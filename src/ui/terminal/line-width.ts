@@ -1,3 +1,5 @@
+import type { CellCount } from './cells.ts';
+
 /** A wider table wraps. */
 export const MAX_COLUMNS = 700;
 /** The head of a table of kubectl, helm, crictl or docker. */
@@ -18,6 +20,11 @@ export class LineWidth {
   #longest = 0;
   #isInTable = false;
   #scrolls = false;
+  readonly #cellsOf: CellCount;
+
+  constructor(cellsOf: CellCount) {
+    this.#cellsOf = cellsOf;
+  }
 
   get columns(): number {
     return this.#scrolls ? Math.max(this.pane, this.#longest + 1) : this.pane;
@@ -27,9 +34,10 @@ export class LineWidth {
   print(text: string): void {
     const line = expandTabs(text);
     this.#isInTable ||= TABLE_HEAD.test(line);
-    const fits = line.length < MAX_COLUMNS;
-    if (fits) this.#longest = Math.max(this.#longest, line.length);
-    if (line.length > this.pane) this.#scrolls = this.#isInTable && fits;
+    const cells = this.#cellsOf(line);
+    const fits = cells < MAX_COLUMNS;
+    if (fits) this.#longest = Math.max(this.#longest, cells);
+    if (cells > this.pane) this.#scrolls = this.#isInTable && fits;
   }
 
   /** The line with the cursor has this length. The user must see its end. */

@@ -1,3 +1,5 @@
+import type { CellCount } from './cells.ts';
+
 /** A tab in a typed line takes four columns, so that the screen knows where the cursor is. */
 export function spaced(text: string): string {
   return text.replaceAll('\t', '    ');
@@ -17,15 +19,15 @@ export function dim(text: string): string {
   return text === '' ? '' : `\x1b[90m${text}\x1b[39m`;
 }
 
-export function columns(choices: readonly string[], width: number): string {
-  const wide = Math.max(...choices.map((choice) => choice.length)) + 2;
+export function columns(choices: readonly string[], width: number, cellsOf: CellCount): string {
+  const wide = Math.max(...choices.map(cellsOf)) + 2;
   const across = Math.max(1, Math.floor(width / wide));
   const rows: string[] = [];
   for (let i = 0; i < choices.length; i += across)
     rows.push(
       choices
         .slice(i, i + across)
-        .map((choice) => choice.padEnd(wide))
+        .map((choice) => choice + ' '.repeat(wide - cellsOf(choice)))
         .join(''),
     );
   return rows.join('\n');

@@ -4,8 +4,10 @@ import type { ShellPlace } from '../../cli/terminal/messages.ts';
 import { announce } from '../base/announce.ts';
 import { CTRL_W, deletesWord } from '../commands/keyboard.ts';
 import { REPLAYING, tell } from '../session/messages.ts';
+import { withoutPendingAccent } from '../commands/layouts.ts';
 import { reportProblem } from '../session/problems.ts';
 import type { Run } from '../session/run.ts';
+import { cellCountOf, wrapped, type CellCount } from './cells.ts';
 import { LineWidth } from './line-width.ts';
 import { linkAddresses } from './links.ts';
 import { createPastVeil } from './past-veil.ts';
@@ -21,6 +23,7 @@ import {
   PASTED,
   searchPrompt,
   type,
+  withHistory,
   type LineEffect,
   type LineState,
   type Typed,
@@ -28,7 +31,7 @@ import {
 
 export interface Screen {
   paint(): void;
-  /** It takes the lines of buttons, until the caller runs the returned function. */
+  /** It takes a lesson's lines and stray keys, until the caller runs the returned function. */
   toFront(): () => void;
   dispose(): void;
 }
@@ -46,7 +49,7 @@ const MAX_PARTIAL = 8_192;
 
 /** An xterm that sends finished lines to the laptop's terminal program and shows its output. */
 export function createScreen(run: Run, place: HTMLElement, session: number): Screen {
-  const width = new LineWidth();
+  const width = new LineWidth((text) => cellsOf(text));
   /** The width for the next text. xterm gets it when it has drawn the earlier text. */
   let cols = width.columns;
   const terminal = new Terminal({
@@ -64,6 +67,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     screenReaderMode: false,
     theme: colours(place),
   });
+  const cellsOf: CellCount = cellCountOf(terminal);
   const fit = new FitAddon();
   terminal.loadAddon(fit);
   terminal.open(place);
@@ -93,8 +97,10 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     place.ariaBusy = String(now);
   };
   setBusy(false);
-  /** Commands of buttons that wait for the prompt. */
+  /** A lesson's commands that wait for the prompt. */
   let ahead: readonly string[] = [];
+  /** The user began the half-typed line before a button started the running command, so it isn't meant for that command's editor. */
+  let isLineOlder = false;
   /** Lines that the screen showed as they were typed, and that the terminal has not echoed yet. */
   let echoes: readonly string[] = [];
 
@@ -104,15 +110,17 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   let isEditing = keys.isEditing;
 
   const shownPrompt = (): string => (isEditing ? WAITING : (searchPrompt(line) ?? prompt));
-  const cursor = (): number => lead() + spaced(line.text.slice(0, line.cursor)).length;
-  const lead = (): number => bare(partial).length + shownPrompt().length;
+  /** The last line on the screen, if it ends with this typed text. */
+  const lineWith = (text: string): string => bare(partial + shownPrompt()) + spaced(text);
+  const endOf = (text: string): number => wrapped(lineWith(text), cols, cellsOf).length;
+  const cursor = (): number => endOf(line.text.slice(0, line.cursor));
   const erase = (): string => {
     const up = Math.floor(cursor() / cols);
     return `${up > 0 ? `\x1b[${up}A` : ''}\r\x1b[J`;
   };
   /** Call it after the line with the cursor has been erased, because xterm does not wrap that line anew. */
   const fitLines = (): void => {
-    width.type(lead() + spaced(line.text).length);
+    width.type(cellsOf(lineWith(line.text)));
     if (width.columns === cols) return;
     const wanted = (cols = width.columns);
     write('', () => {
@@ -121,12 +129,12 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     });
   };
   const drawn = (): string => {
-    const length = lead() + spaced(line.text).length;
+    const length = endOf(line.text);
     const at = cursor();
     const down = Math.floor(length / cols) - Math.floor(at / cols);
-    const wrapped = length > 0 && length % cols === 0 ? '\r\n' : '';
+    const newRow = length > 0 && length % cols === 0 ? '\r\n' : '';
     const column = at % cols;
-    return `${partial}${dim(shownPrompt())}${spaced(line.text)}${wrapped}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
+    return `${partial}${dim(shownPrompt())}${spaced(line.text)}${newRow}${down > 0 ? `\x1b[${down}A` : ''}\r${column > 0 ? `\x1b[${column}C` : ''}`;
   };
   const redraw = (change: () => void): void => {
     write(erase());
@@ -157,6 +165,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       return;
     }
     if (!busy) pasted.clear();
+    isLineOlder = false;
     keys.sawLine(text, !busy);
     setBusy(true);
     prompt = '';
@@ -165,7 +174,9 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   };
 
   const send = (text: string): void => {
-    void run.control.type(session, text).then((sent) => {
+    const sending = run.control.type(session, text);
+    run.terminals.expectEcho(session, sending);
+    void sending.then((sent) => {
       if (sent) return;
       echoes = [];
       pasted.clear();
@@ -176,6 +187,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   /** A line that the shell reads now. The screen shows it behind the prompt, unless it was typed there. */
   const echo = (text: string): void => {
     if (!busy) keys.sawLine(text, true);
+    if (run.terminals.buttonLines.delete(text) && !text.includes('\n')) line = withHistory(line, text);
+    if (!busy) isLineOlder = line.text !== '';
     const [first, ...rest] = echoes;
     if (first === text) {
       echoes = rest;
@@ -195,7 +208,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const showLine = (text: string | undefined): void => {
     write(erase());
     if (text !== undefined) {
-      width.type(lead() + spaced(text).length);
+      width.type(cellsOf(lineWith(text)));
       fitLines();
       write(`${partial}${dim(prompt)}${spaced(text)}\n`);
       partial = '';
@@ -215,7 +228,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     let rows = '';
     if (partial.length > MAX_PARTIAL) {
       const plain = bare(partial);
-      rows = plain.slice(0, Math.max(0, plain.length - (plain.length % cols || cols)));
+      rows = plain.slice(0, wrapped(plain, cols, cellsOf).lastRow);
       partial = plain.slice(rows.length);
     }
     write(whole.slice(0, end) + rows + drawn());
@@ -233,7 +246,11 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
     if (keys.isHolding) keys.holdBriefly(0);
     const [command, ...rest] = ahead;
     ahead = rest;
-    if (command !== undefined) take(`\x05\x15${command}\r`);
+    if (command === undefined) return;
+    const halfTyped = line.text;
+    take(`\x05\x15${command}\r`);
+    isLineOlder = halfTyped !== '';
+    redraw(() => (line = insert(line, halfTyped)));
   };
 
   /** Completion needs kubectl's definitions, so it loads at the first Tab. Later keys wait for it. */
@@ -247,7 +264,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
       if (line !== asked || !place.isConnected) return;
       if (found.insert !== '') redraw(() => (line = insert(line, found.insert)));
       else if (found.choices.length > 1)
-        write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols)}\n${drawn()}`);
+        write(`${erase()}${dim(prompt)}${line.text}\n${columns(found.choices, cols, cellsOf)}\n${drawn()}`);
       announce(found.insert === '' ? found.choices.join(', ') || 'No completions.' : line.text);
     } catch (error) {
       reportProblem('Tab completion is unavailable.', error, true);
@@ -320,12 +337,13 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const typing = terminal.onData((data) => {
     past.lift();
     showAbove(pasted.reveal());
-    keys.press(data);
+    keys.press(withoutPendingAccent(data));
   });
   const stopFollowingEdits = run.terminals.edits.subscribe(() => {
     if (isEditing === keys.isEditing) return;
     redraw(() => {
       isEditing = keys.isEditing;
+      if (isLineOlder) return;
       // An alias or a script can open the editor unannounced.
       run.terminals.keyQueue(session).unshift(...line.text);
       line = { ...line, text: '', cursor: 0 };
@@ -382,7 +400,7 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   const fade = (): void => {
     const { active } = terminal.buffer;
     const rows = Array.from({ length: terminal.rows }, (_, row) => active.getLine(active.viewportY + row));
-    const isClipped = rows.some((row) => (row?.translateToString(true).length ?? 0) > visible);
+    const isClipped = rows.some((row) => cellsOf(row?.translateToString(true) ?? '') > visible);
     place.parentElement?.toggleAttribute('data-clipped', isClipped);
     if (isClipped && terminal.cols === cols && cols > width.pane && rows.some((row) => row?.isWrapped))
       redraw(() => width.wrap());

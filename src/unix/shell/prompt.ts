@@ -35,16 +35,27 @@ export function promptOf(shell: Shell): string {
   return (shell.get('PS1') ?? standard).replace(/\\([$Whuw])/g, (_, letter: string) => texts[letter] ?? '');
 }
 
-export function placeOf({ task, aliases }: Shell, isNested: boolean): ShellPlace {
+export function placeOf(shell: Shell, isNested: boolean): ShellPlace {
+  const { task, aliases } = shell;
   const { env, fs, cwd, vars, context } = task;
   const commands = [...Object.keys(context.commands), ...aliases.keys()].filter((name) => /^\w/.test(name));
   return {
     host: env.host,
     cwd,
-    home: vars.get('HOME') ?? '/root',
-    ...(isNested && { commands }),
+    home: shell.get('HOME') ?? vars.get('HOME') ?? '/root',
+    ...(isNested ? { commands } : customizationsOf(shell)),
     ...(context.program !== undefined && { files: filesNear(fs, cwd) }),
   };
+}
+
+/** What the page's buttons must allow for when they type a command. */
+function customizationsOf(shell: Shell): Pick<ShellPlace, 'redefined' | 'kubeconfig'> {
+  const { aliases, functions, task } = shell;
+  const redefined = [...aliases.keys(), ...functions.keys()].filter((name) =>
+    Object.hasOwn(task.context.commands, name),
+  );
+  const kubeconfig = shell.environment().get('KUBECONFIG') ?? '';
+  return { ...(redefined.length > 0 && { redefined }), ...(kubeconfig !== '' && { kubeconfig }) };
 }
 
 /** Breadth first, starting with the working directory. Directories end with a slash. */

@@ -16,6 +16,10 @@ export interface ShellPlace {
   readonly commands?: readonly string[];
   /** A container's files, which the machine's disk doesn't show. */
   readonly files?: readonly string[];
+  /** The programs whose names an alias or a function has taken, if there are any. Only the laptop's own shell tells. */
+  readonly redefined?: readonly string[];
+  /** $KUBECONFIG of the laptop's own shell, if it is exported. */
+  readonly kubeconfig?: string;
 }
 
 export interface Prompt {
