@@ -10,6 +10,8 @@ let page: Page;
 let cluster: ClusterPage;
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
+const action = (name: string) =>
+  page.getByRole('region', { name: 'dashboard' }).getByRole('button', { name, exact: true });
 const tab = (name: string) => page.getByRole('tab', { name, exact: true });
 const printed = (text: string | RegExp) => passTimeUntil(cluster.terminal.filter({ hasText: text }), 0.2);
 const picture = async (name: string): Promise<void> => {
@@ -65,12 +67,10 @@ test('Scale up ignores the context and an alias', async () => {
 
 test('a terminal that is logged in elsewhere or busy is left alone', async () => {
   await chooseInDashboard('nodes', /worker-1/);
-  await button('Shell')
-    .or(page.getByRole('button', { name: /Shell/ }))
-    .click();
+  await action('Shell').click();
   await printed('worker-1:~');
   await chooseInDashboard('deployments', /default hello/);
-  await page.getByRole('button', { name: /Edit/ }).click();
+  await action('Edit').click();
   await passTimeUntil(button('Save and close'), 0.2);
   await expect(page.locator('.view-lines')).toContainText('kind: Deployment');
   await picture('edit');
@@ -91,7 +91,7 @@ test('the dashboard sets the image of one container', async () => {
   };
   await run(cluster, `kubectl patch deploy hello -p '${JSON.stringify({ spec: { template: { spec } } })}'; clear`);
   await chooseInDashboard('deployments', /dev hello/);
-  await page.getByRole('button', { name: /Set image/ }).click();
+  await action('Set image').click();
   await expect(page.getByRole('textbox', { name: 'image of init' })).toHaveValue('busybox');
   await page.getByRole('textbox', { name: 'image of nginx' }).fill('nginx:1.27');
   await picture('set-image');
