@@ -1,10 +1,12 @@
 import { createStore, type StoreApi } from 'zustand';
 import { Dashboard } from '../../api/protocols/gateway.ts';
+import { parseInput } from '../../cli/terminal/messages.ts';
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { withNeededFormat } from '../../recording/format.ts';
 import { ChoiceLog } from '../../sim/choices.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
+import { TERMINAL } from '../stores/trace-store.ts';
 import type { Report } from './hub.ts';
 import { inputs } from './inputs.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
@@ -66,6 +68,8 @@ export class Work {
   readonly #inputs: Input[] = [];
   readonly #choices: (readonly [subject: string, value: string])[] = [];
   readonly #disk = new Map<string, string>();
+  /** The files that the page has sent and the disk doesn't have yet. A write takes time, so a paused run doesn't finish it. */
+  readonly #saves = new Map<string, { readonly text: string; readonly at: Micros }>();
   readonly #setUp = new Set<string>();
 
   constructor(replayed: Recording | undefined, earlier?: EarlierWork, story?: () => Story) {
@@ -88,6 +92,9 @@ export class Work {
     // An error ends the run in the middle of a window, so no replay could reach that hash.
     this.#end = { until: now, hash: error === undefined ? hash : '' };
     if (error !== undefined) return;
+    const failedSaves = [...this.#saves].filter(([, { at }]) => now > at + SECOND);
+    for (const [path] of failedSaves) this.#saves.delete(path);
+    if (failedSaves.length > 0) this.#publishFiles();
     const { marks } = this;
     if (now < (marks.at(-1)?.at ?? 0) + SECOND || marks.push({ at: now, hash }) <= MAX_MARKS) return;
     marks.push(...marks.splice(0).filter((_, index) => index % 2 === 0));
@@ -100,15 +107,30 @@ export class Work {
       const isSetUp = input.kind === 'text' && this.#setUp.delete(input.text);
       if (isSetUp) this.setUpUntil = input.at;
       if (this.#replayed === undefined && !isSetUp && isAction(input)) this.#count();
+      if (this.#replayed === undefined) this.#noteSave(input);
     }
     if (files === undefined) return;
     for (const [path, text] of files) {
       if (text === undefined) this.#disk.delete(path);
       else this.#disk.set(path, text);
     }
+    for (const [path, text] of files) if (this.#saves.get(path)?.text === text) this.#saves.delete(path);
     if (this.#isRestoring) return;
-    this.state.setState({ files: new Map(this.#disk) });
+    this.#publishFiles();
     for (const [path, text] of files) if (text !== undefined) this.#noteWrite(path, text);
+  }
+
+  #noteSave(input: Input): void {
+    const message = input.kind === 'text' && input.process === TERMINAL ? parseInput(input.text) : undefined;
+    if (message?.kind !== 'file' || message.path.startsWith('/') || this.#isRestoring) return;
+    if (this.#disk.get(message.path) === message.text && !this.#saves.has(message.path)) return;
+    this.#saves.set(message.path, { text: message.text, at: input.at });
+    this.#publishFiles();
+  }
+
+  #publishFiles(): void {
+    const saves = [...this.#saves].map(([path, { text }]) => [path, text] as const);
+    this.state.setState({ files: new Map([...this.#disk, ...saves]) });
   }
 
   /** Announces an input of an example, which is not the user's work. */
