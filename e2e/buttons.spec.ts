@@ -43,6 +43,7 @@ test('Apply finds its file after cd, and keeps a half-typed line', async () => {
   await tab('Editor').click();
   await expect(page.locator('.view-lines')).toContainText('shown');
   await button('Apply').click();
+  await expect(cluster.terminal).toContainText('kubectl apply');
   await printed(/kubectl apply -f ~\/web.yaml\s*configmap\/shown created\s*laptop:~\/lab2\$ echo half/);
   await picture('apply');
   await page.locator('.xterm-helper-textarea').press('ArrowUp');
