@@ -115,7 +115,21 @@ export const SLOW_AFTER = 1_000_000;
 
 export type VisitOutcome = 'served' | 'slow' | 'failed';
 
+/** The rule by which drills and lessons grade a request: any status below 500 counts as an answer. Texts use `resultOf`. */
 export function outcomeOf(visit: Ending & { readonly took: number }): VisitOutcome {
   if (!isAnswered(visit)) return 'failed';
   return visit.took > SLOW_AFTER ? 'slow' : 'served';
+}
+
+export const isClientError = ({ status = 0 }: Ending): boolean => status >= 400 && status < 500;
+
+/** Visitors don't follow redirects, so nobody knows whether the page behind one works. */
+export const isRedirect = ({ status = 0 }: Ending): boolean => status >= 300 && status < 400;
+
+/** `rejected`: the server answered in time, but with a 4xx status. That may be an outage, or just what the address is meant to do. */
+export type RequestResult = VisitOutcome | 'rejected';
+
+export function resultOf(visit: Ending & { readonly took: number }): RequestResult {
+  const outcome = outcomeOf(visit);
+  return outcome === 'served' && isClientError(visit) ? 'rejected' : outcome;
 }

@@ -6,13 +6,14 @@ import { textOf } from '../sim/action.ts';
 import { SECOND } from '../sim/env.ts';
 import { describeFault } from '../sim/faults/index.ts';
 import { monkeyOf } from '../sim/faults/monkey-id.ts';
+import { DEFAULT_EPOCH } from './cluster.ts';
 
 let run: Watched;
 const wait = (seconds: number) => run.cluster.runFor(seconds * SECOND);
 const spans = () => run.model.history.faults.items;
 const active = () => [...run.model.world.faults.keys()];
 const lastMonkey = () => must(spans().findLast(({ fault }) => fault === 'monkey'));
-const summary = () => summarizeMonkey(run.model, lastMonkey());
+const summary = () => summarizeMonkey({ ...run.model, epoch: DEFAULT_EPOCH }, lastMonkey());
 
 async function fault(command: string, seconds = 0.01) {
   run.cluster.fault(command);
@@ -112,7 +113,11 @@ test('its summary blames only the faults that visitors noticed', async () => {
   await fault('http-error 503 100% svc/web for 3s', 20);
   expect(summary().rounds.map(({ verdict }) => verdict)).toEqual(['unclear']);
 
+  // Each round follows the harm of the one before, and still gets its own.
+  await monkey('deploy/web only partition every 5s for 15s', 26);
+  expect(summary().rounds.map(({ verdict }) => verdict)).toEqual(['noticed', 'noticed', 'noticed']);
+
   await run.type('kubectl scale deploy/web --replicas=0', 'sleep 5');
   expect(await verdicts('deploy/idle only partition')).toEqual(['unclear']);
-  expect(summary().rounds[0]?.evidence).toContain('began before this fault');
+  expect(summary().rounds[0]?.evidence).toMatch(/failed, but because of kubectl scale deploy\/web --replicas=0/);
 });

@@ -68,7 +68,7 @@ function resultOf(visit: VisitRecord): PathStep {
   if (status === undefined)
     return { at, who, does: `${visit.load ? 'failed' : 'gave up'} after ${span(took)}: ${error ?? ''}`, bad: true };
   const does = `got ${status} after ${span(took)}`;
-  return status < 500 ? { at, who, does } : { at, who, does, bad: true };
+  return status < 400 ? { at, who, does } : { at, who, does, bad: true };
 }
 
 /** The questions that the sender asked name servers before it connected. */

@@ -14,8 +14,8 @@ export type Effect = { readonly at: Micros } & (
   /** A text that `parseClaim` reads: `not-ready worker-2`, `count pods --ready < 3`. */
   | { readonly kind: 'condition'; readonly condition: string }
   | { readonly kind: 'notice'; readonly notice: Notice }
-  /** Visits fail, or are `slow`. The proof takes the last such series that begins at or before `at`. Without `url`, all visits count. */
-  | { readonly kind: 'visits'; readonly url?: string; readonly slow?: true }
+  /** Visits fail, or are `slow` or `rejected`. The proof takes the last such series that begins at or before `at`. Without `url`, all visits count. */
+  | { readonly kind: 'visits'; readonly url?: string; readonly slow?: true; readonly rejected?: true }
   /** The last command with this text has failed, or still hangs. */
   | { readonly kind: 'command'; readonly line: string }
 );

@@ -1,4 +1,4 @@
-import { outcomeOf } from '../api/visitors.ts';
+import { outcomeOf, resultOf } from '../api/visitors.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { Input } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
@@ -167,18 +167,19 @@ function topicOf({ subject, text }: Notice): string {
   }
 }
 
-function probeVisits({ url, slow }: Extract<Effect, { kind: 'visits' }>, marks: Marks): Probe {
+function probeVisits({ url, slow, rejected }: Extract<Effect, { kind: 'visits' }>, marks: Marks): Probe {
   const visits = url === undefined ? 'requests' : `requests to ${url}`;
-  const symptom: Symptom = slow
-    ? { kind: 'slow', says: `${visits} are slow`, otherwise: 'no requests would be slow' }
-    : { says: `${visits} are failing`, otherwise: 'no requests would fail' };
+  let symptom: Symptom = { says: `${visits} are failing`, otherwise: 'no requests would fail' };
+  if (slow) symptom = { kind: 'slow', says: `${visits} are slow`, otherwise: 'no requests would be slow' };
+  if (rejected)
+    symptom = { kind: 'rejected', says: `${visits} get a 4xx status`, otherwise: 'no requests would be rejected' };
   return {
     reads: ['internet'],
     see(event) {
       if (event.kind !== 'note' || event.note.type !== 'internet' || (url ?? event.note.url) !== event.note.url) return;
-      const outcome = outcomeOf(event.note);
-      if (!slow) marks.event(event.at, outcome === 'failed' ? symptom : undefined);
-      // A trial in which slow visits fail has not cured them. An address that has never answered has no scene.
+      const outcome = rejected ? resultOf(event.note) : outcomeOf(event.note);
+      if (!slow && !rejected) marks.event(event.at, outcome === 'failed' ? symptom : undefined);
+      // A trial in which slow or rejected visits fail has not cured them. An address that has never answered has no scene.
       else if (outcome !== 'failed' || marks.all.length > 0)
         marks.event(event.at, outcome === 'served' ? undefined : symptom);
     },

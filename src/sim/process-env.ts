@@ -303,10 +303,10 @@ function createNet(state: ProcessState): HostNetwork {
       if (!state.dead) state.effects.push({ kind: 'track', max, cause: state.cause });
     },
     replaceRoute(route) {
-      if (!state.dead) state.effects.push({ kind: 'route', route, deleted: false });
+      if (!state.dead) state.effects.push({ kind: 'route', route, deleted: false, cause: state.cause });
     },
     deleteRoute(to) {
-      if (!state.dead) state.effects.push({ kind: 'route', route: { to }, deleted: true });
+      if (!state.dead) state.effects.push({ kind: 'route', route: { to }, deleted: true, cause: state.cause });
     },
   };
 }

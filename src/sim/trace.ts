@@ -158,7 +158,8 @@ export type KernelRecord =
   | { readonly kind: 'file'; readonly host: string; readonly path: string; readonly exists: boolean }
   | { readonly kind: 'fsync'; readonly process: ProcessId; readonly took: Micros }
   | { readonly kind: 'tables'; readonly host: string; readonly tables: Tables }
-  | { readonly kind: 'routes'; readonly host: string; readonly routes: readonly IpRoute[] };
+  /** `changed`: the destination of the route that was added, replaced or deleted. */
+  | { readonly kind: 'routes'; readonly host: string; readonly routes: readonly IpRoute[]; readonly changed: string };
 
 /** The files that get `file` records: static Pod manifests, kubeconfigs, the cluster's CA, and the configuration of the kubelet and CNI. */
 export const SETUP_FILE =
@@ -444,6 +445,8 @@ export type TraceNote =
   | FileNote
   | KubeadmWaitNote
   | LookupNote
+  /** net.ipv4.ip_forward was written. */
+  | { readonly type: 'forwarding' }
   | PodStepNote
   | RouteNote
   | WorkNote

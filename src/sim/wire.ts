@@ -220,7 +220,7 @@ export type Effect =
   | { readonly kind: 'save'; readonly id: number; readonly part: keyof NetworkState }
   | { readonly kind: 'directory'; readonly change: DirectoryChange }
   | { readonly kind: 'track'; readonly max: number; readonly cause: string | undefined }
-  | { readonly kind: 'route'; readonly route: IpRoute; readonly deleted: boolean }
+  | { readonly kind: 'route'; readonly route: IpRoute; readonly deleted: boolean; readonly cause: string | undefined }
   /** Opens and closes a UDP socket. */
   | { readonly kind: 'bind'; readonly id: number; readonly address: string }
   | { readonly kind: 'unbind'; readonly id: number }

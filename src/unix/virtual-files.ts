@@ -124,6 +124,7 @@ const changeOf = ({ env }: Pick<Task, 'env'>, name: string): string =>
 export function changeParameter(task: Pick<Task, 'env'>, key: string, value: string): boolean {
   const name = ownName(key);
   if (name === FORWARDING && !/^\d+$/.test(value.trim())) return false;
+  if (name === FORWARDING) task.env.trace({ type: 'forwarding' });
   if (name === TRACKING_LIMIT) {
     if (!/^\d+$/.test(value.trim()) || Number(value) > 0x7fff_ffff) return false;
     task.env.net.limitTracking(Number(value));

@@ -16,6 +16,7 @@ import { allVisits } from '../../observe/model/visits.ts';
 import { hostOf, type Revision, type SandboxState } from '../../observe/model/world.ts';
 import { objectAt, versionsOf } from '../../observe/model/writes.ts';
 import { editBehind } from '../../observe/model/firewall.ts';
+import { forwardingEditOn, natEditBehind, routeEditBehind } from '../../observe/model/network-edits.ts';
 import { applicationOf, controllerOf } from '../../observe/notices/pods.ts';
 import { RECOVERY } from '../../observe/notices/visits-fail.ts';
 import { ROUTES } from '../../observe/selectors/gateways.ts';
@@ -159,7 +160,11 @@ export function causesOfConnection(facts: Facts, trip: Trip, reason = diagnoseCo
     case 'withdrawn':
       return stepsToWrite(facts, reason.write);
     case 'stale-rules':
-      return [...proxyFault(facts, reason.host, at), ...causesOfRemoval(facts, reason.pod, reason.service, ip)];
+      return [
+        ...stepsToCause(facts, reason.pod ? undefined : natEditBehind(facts, trip, reason.host)?.cause),
+        ...proxyFault(facts, reason.host, at),
+        ...causesOfRemoval(facts, reason.pod, reason.service, ip),
+      ];
     case 'policy':
       return causesOfPolicy(facts, reason, at);
     default: {
@@ -273,10 +278,15 @@ function removalOf(facts: Facts, { namespace, name, at }: ServiceReason, ip: str
   );
 }
 
-function causesOfLoss(facts: Facts, { why, where, at, table, fault }: Loss): Step[] {
+function causesOfLoss(facts: Facts, { why, where, at, table, fault, connection }: Loss): Step[] {
   if (fault !== undefined) return stepsToFault(facts.history, fault);
   const [from, to] = where;
   if (table !== undefined) return stepsFor(facts.history, facts.history.causes.get(table.cause ?? ''));
+  if (why === 'forwarding') return stepsToCause(facts, forwardingEditOn(facts, from, at)?.cause);
+  if (why === 'route') {
+    const trip = facts.history.trips.items.findLast((one) => one.connection === connection);
+    return stepsToCause(facts, trip && routeEditBehind(facts, trip, at)?.cause);
+  }
   if (why === 'down') return faultOn(facts, to, at, at);
   if (why === 'loss') return stepsFor(facts.history, strongestFault(facts, 'loss', where, at));
   return why === 'cut'

@@ -1,8 +1,10 @@
 // When no record leads to a cause, these are the actions worth testing with a replay.
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { allVisits } from '../../observe/model/visits.ts';
 import { diagnoseRequest } from '../../observe/diagnosis/request.ts';
 import type { Command } from '../../observe/model/commands.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
+import { RECOVERY } from '../../observe/notices/visits-fail.ts';
 import type { Cause } from '../../observe/model/world.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { workingPart } from '../../proof/command-line.ts';
@@ -34,7 +36,8 @@ export function suspectsOf(facts: Facts, subject: Subject): Origin[] {
 }
 
 export function suspectsText(suspects: readonly Origin[]): string {
-  if (suspects.length === 0) return 'The cause is unknown: nothing in the history links it to your actions.';
+  if (suspects.length === 0)
+    return 'No record shows the cause, and the history has no recent fault or change that a replay could test.';
   const changes = listed(suspects.map(originText), MAX_SUSPECTS);
   return `No record shows which of your actions caused this, if any. A replay can test ${suspects.length === 1 ? 'this change' : `these ${counted(suspects.length, 'change')}`}: ${changes}.`;
 }
@@ -45,7 +48,15 @@ function healthyPeriodOf(facts: Facts, { target, stored }: Subject): { from: Mic
   if (target.kind === 'request') {
     const { url, at = world.now } = diagnoseRequest(facts, target.id)?.visit ?? {};
     const visits = allVisits(history).filter((visit) => visit.url === url && visit.at <= at);
-    return lastPeriod(visits, (visit) => outcomeOf(visit) === 'served', at);
+    const isServed = (visit: VisitRecord): boolean => resultOf(visit) === 'served';
+    // In a partial outage, the requests that succeed between the failures are no healthy period.
+    let onset = at;
+    for (const visit of visits.toReversed()) if (!isServed(visit) && onset - visit.at < RECOVERY) onset = visit.at;
+    return lastPeriod(
+      visits.filter((visit) => visit.at <= onset),
+      isServed,
+      at,
+    );
   }
   const pod = stored && target.kind !== 'component' ? failingPodOf(facts, stored) : undefined;
   if (pod !== undefined) {

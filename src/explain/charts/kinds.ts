@@ -55,7 +55,11 @@ function line(name: string, colour: string, style: Appearance['style'], of: Meas
 /** A counter's name in the series and in CSV headers, and its label on the page if that differs. */
 type Counter = readonly [counter: string, label?: string];
 
-function rateChart(title: string, [good, poor, bad]: readonly [Counter, Counter, Counter]): ChartKind {
+function rateChart(
+  title: string,
+  [good, poor, bad]: readonly [Counter, Counter, Counter],
+  ...others: Counter[]
+): ChartKind {
   const bar = ([counter, label = counter]: Counter, colour: string): Measure => ({
     ...line(label, colour, 'bar', counter),
     csvName: counter,
@@ -63,11 +67,16 @@ function rateChart(title: string, [good, poor, bad]: readonly [Counter, Counter,
   return {
     title,
     unit: 'a second',
-    lines: () => [bar(good, 'pod'), bar(poor, 'kubelet'), bar(bad, 'failed-bar')],
+    lines: () => [
+      bar(good, 'pod'),
+      bar(poor, 'kubelet'),
+      bar(bad, 'failed-bar'),
+      ...others.map((other) => bar(other, 'ink-2')),
+    ],
     read(values) {
       const isPresent = ([counter]: Counter): boolean => values.has(counter);
       const rateText = ([counter, label = counter]: Counter): string => `${rounded(values.get(counter) ?? 0)} ${label}`;
-      const says = [good, poor, bad].filter(isPresent).map(rateText).join(', ') || 'none';
+      const says = [good, poor, bad, ...others].filter(isPresent).map(rateText).join(', ') || 'none';
       return { says, tone: isPresent(bad) ? 'failed' : isPresent(poor) ? 'slow' : undefined };
     },
   };
@@ -187,7 +196,7 @@ const dns: ChartKind = {
 };
 
 const visitors = {
-  visits: rateChart('Requests per second', [['served'], ['slow'], ['failed']]),
+  visits: rateChart('Requests per second', [['served'], ['slow'], ['failed']], ['rejected', 'got 4xx']),
   time: latencyChart('Latency', 'time'),
 };
 

@@ -253,7 +253,9 @@ export function evidenceOfRequest(
   diagnosis: RequestDiagnosis,
 ): { clues: Clue[]; causes: readonly Step[] } {
   const clues = requestClues(facts, diagnosis);
-  return { clues, causes: causesWith(facts, clues) ?? causesOfRequest(facts, diagnosis) };
+  // Clues describe the present, but only an earlier action can have harmed the request.
+  const earlier = clues.filter(({ causes = [] }) => (originOf(facts.history, causes)?.at ?? 0) <= diagnosis.at);
+  return { clues, causes: causesWith(facts, earlier) ?? causesOfRequest(facts, diagnosis) };
 }
 
 function requestClues(facts: Facts, { reason, server = '', at, visit, impact }: RequestDiagnosis): Clue[] {
@@ -261,7 +263,8 @@ function requestClues(facts: Facts, { reason, server = '', at, visit, impact }: 
   const { world, history } = facts;
   if (reason.kind === 'gateway' || reason.kind === 'ingress-backend') return backendClues(facts, reason.service, []);
   if (reason.kind === 'connection') return cluesBehind(facts, reason.failure);
-  if (reason.kind === 'error') return serverClues(facts, server, at - (visit?.took ?? 0), at);
+  if (reason.kind === 'error' || reason.kind === 'answered')
+    return serverClues(facts, server, at - (visit?.took ?? 0), at);
   if (reason.kind !== 'no-name') return [];
   if (reason.outage !== undefined) return dnsClues(facts).map(({ says }) => ({ says }));
   const lookup = history.lookups.items.findLast(({ source, at: time }) => source === reason.asker && time <= at);

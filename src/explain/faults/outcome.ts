@@ -1,7 +1,9 @@
 // Answers the opening's question, "Will the visitors notice?", from what the run recorded since its first fault.
 import { conditionOf } from '../../api/conditions.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
-import { WRITE_BUCKET } from '../../observe/model/history.ts';
+import type { VisitRecord } from '../../observe/model/history.ts';
+import { between } from '../../observe/model/ring.ts';
 import { processOf } from '../../observe/model/leaders.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
 import { machineOf, nodeNameOf } from '../../observe/model/node-names.ts';
@@ -11,8 +13,12 @@ import { RECOVERY } from '../../observe/notices/visits-fail.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { attributeAll, isSameCause, type Attribution } from '../causes/attribution.ts';
 import { noticesSince, sentences, type Moment } from '../headline/headline.ts';
 import { nodes } from '../headline/nodes.ts';
+import { heartbeatGapAt } from '../questions/heartbeat-gap.ts';
+import { originText } from '../questions/steps.ts';
+import { harmText } from './harm-text.ts';
 import { nextEviction, userPodsOn } from './node-loss.ts';
 
 export interface Outcome {
@@ -43,16 +49,25 @@ export function outcomeOfFaults(moment: Moment): Outcome | undefined {
   const notices = noticesSince(moment, first.at).filter((notice) => notice.at <= now && !isAboutAddon(notice));
   const lostHosts = [...new Set(notices.filter(({ kind }) => kind === 'node-not-ready').flatMap(hostsOf))].sort();
   const awaitsEviction = lostHosts.some((host) => nextEviction(moment, nodeNameOf(world, host)));
-  const { kind, answer } = effectOnVisitors(moment, first.at);
+  const bad = between(history.answers, first.at, now).filter((visit) => resultOf(visit) !== 'served');
+  const harm = attributeAll(moment, bad);
+  const isHarmed = (visit: VisitRecord): boolean => harm.get(visit)?.fault !== undefined;
+  const { isOngoing, answer } = effectOnVisitors(
+    moment,
+    bad.filter(isHarmed),
+    bad.filter((visit) => !isHarmed(visit)),
+  );
+  const traced = [...new Set(harm.values())].filter(({ fault }) => fault !== undefined);
   const explanation = sentences(
-    restartAfter(moment, last),
-    // With several faults, we can't tell which one the delay should count from.
-    whoNoticed(moment, notices, faults.length === 1 ? first.at : undefined),
+    faults.length > 1 && traced.length > 0
+      ? whichFaults(moment, notices, traced)
+      : // With several faults, we can't tell which one the delay should count from.
+        sentences(restartAfter(moment, last), whoNoticed(moment, notices, faults.length === 1 ? first.at : undefined)),
     awaitsEviction
       ? 'The Pods aren’t replaced yet, in case the node returns.'
       : whereThePodsAre(moment, notices, lostHosts),
   );
-  return { answer, explanation, awaitsEviction, isOngoing: kind === 'ongoing' };
+  return { answer, explanation, awaitsEviction, isOngoing };
 }
 
 const isAboutAddon = ({ subject }: Notice): boolean =>
@@ -65,30 +80,46 @@ function durationText(time: Micros): string {
   return seconds < 120 ? counted(seconds, 'second') : counted(Math.round(seconds / 60), 'minute');
 }
 
-function effectOnVisitors({ history, now }: Moment, since: Micros): { kind: string; answer: string } {
-  const buckets = [...history.visits]
-    .map(([bucket, count]) => ({ at: bucket * WRITE_BUCKET, ...count }))
-    .filter(({ at }) => at + WRITE_BUCKET > since && at <= now);
-
-  let [failed, slow, length] = [0, 0, 0];
-  let lastAt = -Infinity;
-  for (const bucket of buckets) {
-    if (bucket.failed + bucket.slow === 0) continue;
-    failed += bucket.failed;
-    slow += bucket.slow;
+/** `harmed`: the requests that are traced to a fault. `others`: the remaining failed or slow ones. */
+function effectOnVisitors({ history, now }: Moment, harmed: readonly VisitRecord[], others: readonly VisitRecord[]) {
+  if (harmed.length === 0)
+    return { isOngoing: false, answer: withoutHarm(between(history.answers, now - RECOVERY, now), others) };
+  let [length, lastAt] = [0, -Infinity];
+  for (const { at } of harmed) {
     // The calm between two outages doesn't count.
-    length += bucket.at - lastAt > 2 * RECOVERY ? WRITE_BUCKET : bucket.at - lastAt;
-    lastAt = bucket.at;
+    length += at - lastAt > 2 * RECOVERY ? 0 : at - lastAt;
+    lastAt = at;
   }
-  if (failed + slow === 0 && !buckets.some(({ at }) => now - at < RECOVERY))
-    return { kind: 'idle', answer: 'No visitors are sending requests, so none can notice.' };
-  if (failed + slow === 0) return { kind: 'none', answer: 'The visitors didn’t notice: no request failed.' };
-  const failures =
-    failed === 0 ? 'no request failed, but' : `${counted(failed, 'request')} failed${slow > 0 ? ' and' : ''}`;
   const isOngoing = now - lastAt < RECOVERY;
-  const figures = sentences(failures, slow > 0 && `${slow} ${slow === 1 ? 'was' : 'were'} slow`);
   const period = isOngoing ? `have noticed for ${durationText(length)} so far` : `noticed for ${durationText(length)}`;
-  return { kind: isOngoing ? 'ongoing' : 'over', answer: `The visitors ${period}: ${figures}.` };
+  const rest = others.length > 0 && `Another ${harmText(others)}, which no record ties to a fault.`;
+  return { isOngoing, answer: sentences(`The visitors ${period}: ${harmText(harmed)}.`, rest) };
+}
+
+function withoutHarm(recent: readonly VisitRecord[], others: readonly VisitRecord[]): string {
+  if (others.length > 0) return `${harmText(others)}, but no record ties that to a fault.`;
+  return recent.length === 0
+    ? 'No visitors are sending requests, so none can notice.'
+    : 'The visitors didn’t notice: no request failed.';
+}
+
+/** Among several faults, only those that harmed requests explain the answer. */
+function whichFaults(moment: Moment, notices: readonly Notice[], traced: readonly Attribution[]): string {
+  const causes = traced.filter((one, i) => traced.findIndex((other) => isSameCause(one, other)) === i);
+  const names = listed(causes.flatMap(({ origin }) => (origin ? originText(origin) : [])));
+  const faults = causes.flatMap(({ fault }) => fault ?? []);
+  const reactions = notices.filter((notice) => isReactionTo(moment, notice, faults));
+  return sentences(
+    `${causes.length === 1 ? 'The cause was' : 'The causes were'} ${names}.`,
+    reactions.length > 0 && whoNoticed(moment, reactions, undefined),
+  );
+}
+
+/** Whether the notice is a node's reaction to one of these faults. */
+function isReactionTo(moment: Moment, notice: Notice, faults: readonly FaultSpan[]): boolean {
+  const node = nodeNameOf(moment.world, hostsOf(notice)[0] ?? '');
+  const gap = notice.kind === 'node-not-ready' ? heartbeatGapAt(moment, node, notice.at) : undefined;
+  return gap?.cause !== undefined && faults.some(({ cause }) => cause === gap.cause?.id);
 }
 
 function restartAfter({ world }: Moment, { at, outage }: FaultSpan): string {

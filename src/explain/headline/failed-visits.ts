@@ -1,21 +1,22 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { isRedirect, resultOf, type RequestResult } from '../../api/visitors.ts';
 import type { Overload } from '../../observe/diagnosis/overload.ts';
-import { diagnoseRequest, type RequestReason } from '../../observe/diagnosis/request.ts';
 import type { ServiceReason } from '../../observe/diagnosis/service.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
-import { SECOND } from '../../sim/env.ts';
-import { evidenceOfRequest } from '../clues/index.ts';
+import { sentAt } from '../../observe/model/visits.ts';
+import { counted } from '../../observe/selectors/words.ts';
+import type { Micros } from '../../sim/env.ts';
+import { attributeAll, isSameCause, type Attribution } from '../causes/attribution.ts';
 import { demandText } from '../load-texts.ts';
-import type { Origin } from '../questions/question.ts';
-import { originOf } from '../questions/steps.ts';
 import { reasonTexts } from '../request-reasons.ts';
 import { scaleUpText } from './autoscalers.ts';
 import { Rank, sentences, type Headline, type Moment } from './headline.ts';
-import { failedVisits, recentVisits, slowVisits, visitsText } from './visits.ts';
+import { failedVisits, recentVisits, rejectedVisits, slowVisits, visitsText } from './visits.ts';
 
 /** An incident is over after at least this many consecutive requests without its symptom. */
 const MIN_GOOD_STREAK = 5;
 const MAX_SAMPLES = 5;
+/** The status line is read several times a second, so it traces few requests with each symptom. */
+const MAX_TRACED = 24;
 /** Traffic counts as a spike below this request interval, or above this number of recent requests. */
 const SPIKE_INTERVAL_MS = 200;
 const SPIKE_REQUESTS = 75;
@@ -23,39 +24,53 @@ const SPIKE_REQUESTS = 75;
 interface Incident {
   readonly headline: Headline;
   /** A headline with one of these causes says more. */
-  readonly origins: readonly Origin[];
+  readonly causes: readonly Attribution[];
   /** The visits fail because this Service has no ready endpoint. */
   readonly service?: ServiceReason | undefined;
 }
 
-/** The headline about the newest failed or slow visits. */
+function recentHarm(moment: Moment): Map<VisitRecord, Attribution> {
+  const harmed = recentVisits(moment).filter((visit) => resultOf(visit) !== 'served');
+  return attributeAll(moment, harmed, MAX_TRACED);
+}
+
+/** For a headline about this cause, so that its counts tell the requests with other causes apart. */
+export function withCause(moment: Moment, cause: Attribution): Moment {
+  const others = [...recentHarm(moment)].filter(([, other]) => !isSameCause(other, cause));
+  const isTraced = cause.origin !== undefined && others.every(([, { origin }]) => origin !== undefined);
+  return { ...moment, otherVisits: { visits: new Set(others.map(([visit]) => visit)), isTraced } };
+}
+
+/** The headline about the newest failed, rejected or slow visits. */
 export function incidentOf(moment: Moment): Incident | undefined {
   const visits = recentVisits(moment);
-  const series = (['failed', 'slow'] as const)
-    .map((outcome) => visits.filter((visit) => outcomeOf(visit) === outcome))
+  const harm = recentHarm(moment);
+  const series = (['failed', 'rejected', 'slow'] as const)
+    .map((result) => visits.filter((visit) => resultOf(visit) === result))
     .filter((bad) => bad.length > 0);
-  const lasting = series.find((bad) => isTrafficSpike(moment, visits, bad) || !isOver(visits, bad));
+  const lasting = series
+    .map((bad) => bad.filter((visit) => healAfter(visit, harm.get(visit)) === undefined))
+    .find((bad) => bad.length > 0 && (isTrafficSpike(moment, visits, bad) || !isOver(visits, bad)));
   const bad = lasting ?? series[0] ?? [];
-  const isSpike = isTrafficSpike(moment, visits, bad);
-  const samples = (isSpike ? onePerSecond(bad) : bad).slice(-MAX_SAMPLES).map((visit) => findingOf(moment, visit));
-  const finding = isSpike ? mostCommon(samples) : samples.at(-1);
+  const samples = [...new Set(bad.flatMap((visit) => harm.get(visit) ?? []))].slice(-MAX_SAMPLES);
+  const finding = isTrafficSpike(moment, visits, bad) ? mostCommon(samples) : samples.at(-1);
   if (finding === undefined) return undefined;
-  const { visit, why, origin, overload } = finding;
-  const origins = samples.flatMap((one) => one.origin ?? []);
+  const { visit, diagnosis, origin } = finding;
+  const causes = samples.filter((sample) => sample.origin !== undefined);
   const subject = { kind: 'request', id: visit.cause ?? '' } as const;
-  const isSlow = outcomeOf(visit) === 'slow';
   if (lasting === undefined) {
-    const says = isSlow ? 'Latency is back to normal.' : 'Requests are succeeding again.';
-    return {
-      origins,
-      headline: { topic: 'served', rank: Rank.lasting, bad: false, says, more: visitsText(moment), subject },
-    };
+    const texts = recoveryTexts(moment, bad, healAfter(visit, finding));
+    return { causes, headline: { topic: 'served', rank: Rank.lasting, bad: false, subject, ...texts } };
   }
   const base = { rank: Rank.traffic, bad: true, subject, origin };
-  const count = isSlow ? slowVisits(moment) : failedVisits(moment);
+  const result = resultOf(visit);
+  const own = withCause(moment, finding);
+  const count = sentences(countText(own, result), result !== 'rejected' && rejectedVisits(own));
+  const why = diagnosis && reasonTexts(moment.world, diagnosis)[0];
+  const overload = overloadOf(finding);
   if (overload !== undefined && why !== undefined)
     return {
-      origins: [],
+      causes: [],
       headline: {
         ...base,
         topic: 'overload',
@@ -63,15 +78,46 @@ export function incidentOf(moment: Moment): Incident | undefined {
         more: sentences(demandText(overload), count, scaleUpText(moment, overload.pod)),
       },
     };
-  const failure = visit.status === undefined ? 'getting no response' : `failing with ${visit.status}`;
   const hasOtherUrls = visits.some(({ url }) => url !== visit.url);
-  const requests = hasOtherUrls ? `Requests to ${visit.url}` : 'Requests';
-  const says = `${requests} are ${isSlow ? 'slow' : failure}.`;
+  const says = `${hasOtherUrls ? `Requests to ${visit.url}` : 'Requests'} are ${symptomText(visit)}.`;
+  const failure = diagnosis?.reason.kind === 'connection' ? diagnosis.reason.failure : undefined;
   return {
-    origins,
-    service: finding.service,
-    headline: { ...base, topic: isSlow ? 'visits-slow' : 'visits-fail', says, more: sentences(why, count) },
+    causes,
+    service: failure?.kind === 'no-endpoints' ? failure.service : undefined,
+    headline: { ...base, topic: result === 'slow' ? 'visits-slow' : 'visits-fail', says, more: sentences(why, count) },
   };
+}
+
+export function symptomText(visit: VisitRecord): string {
+  if (resultOf(visit) === 'slow') return 'slow';
+  return visit.status === undefined ? 'getting no response' : `failing with ${visit.status}`;
+}
+
+export function countText(moment: Moment, result: RequestResult): string {
+  if (result === 'slow') return slowVisits(moment);
+  return result === 'rejected' ? rejectedVisits(moment) : failedVisits(moment);
+}
+
+/** When the fault that harmed this request was healed, unless the request was sent after that. */
+function healAfter(visit: VisitRecord, attribution: Attribution | undefined): Micros | undefined {
+  const { at = 0, until, resized } = attribution?.fault ?? {};
+  return until !== undefined && until > Math.max(at, sentAt(visit)) && !resized ? until : undefined;
+}
+
+function recoveryTexts(moment: Moment, bad: readonly VisitRecord[], healedAt: Micros | undefined) {
+  const visits = recentVisits(moment);
+  const [last] = bad.slice(-1);
+  const more = visitsText(moment);
+  if (healedAt !== undefined && !isOver(visits, bad)) {
+    const since = visits.filter((visit) => sentAt(visit) >= healedAt);
+    if (since.length === 0) return { says: 'The fault is healed, but no new request has finished yet.', more };
+    if (since.length < MIN_GOOD_STREAK)
+      return { says: `The fault is healed, and ${counted(since.length, 'new request')} got a response.`, more };
+  }
+  if (last && resultOf(last) === 'slow') return { says: 'Latency is back to normal.', more };
+  const newest = visits.findLast(({ url }) => url === last?.url);
+  if (newest && isRedirect(newest)) return { says: `Requests are now redirected with ${newest.status}.`, more };
+  return { says: 'Requests are succeeding again.', more };
 }
 
 /** During a spike a few requests in a row can succeed by chance, so the incident lasts until no recent request is bad. */
@@ -94,45 +140,14 @@ function isOver(visits: readonly VisitRecord[], bad: readonly VisitRecord[]): bo
   return currentStreak >= MIN_GOOD_STREAK + 2 * Math.max(0, ...streaks);
 }
 
-/** The first visit of each second stands for the others, so that the cost does not grow with the rate. */
-function onePerSecond(visits: readonly VisitRecord[]): VisitRecord[] {
-  const secondOf = (i: number): number => Math.floor((visits[i]?.at ?? -1) / SECOND);
-  return visits.filter((_, i) => secondOf(i) !== secondOf(i - 1));
-}
-
-function mostCommon(findings: readonly Finding[]): Finding | undefined {
-  const votes = ({ kind, overload }: Finding): number =>
-    findings.filter((one) => one.kind === kind && one.overload?.shortage.kind === overload?.shortage.kind).length;
+function mostCommon(findings: readonly Attribution[]): Attribution | undefined {
+  const kindOf = (one: Attribution): string => `${one.diagnosis?.reason.kind} ${overloadOf(one)?.shortage.kind}`;
+  const votes = (finding: Attribution): number => findings.filter((one) => kindOf(one) === kindOf(finding)).length;
   return findings.toSorted((a, b) => votes(a) - votes(b)).at(-1);
 }
 
-interface Finding {
-  readonly visit: VisitRecord;
-  readonly kind: RequestReason['kind'] | undefined;
-  readonly overload: Overload | undefined;
-  readonly service: ServiceReason | undefined;
-  readonly why: string | undefined;
-  readonly origin: Origin | undefined;
-}
-
-const findingCache = new WeakMap<VisitRecord, Finding>();
-
-function findingOf(moment: Moment, visit: VisitRecord): Finding {
-  let finding = findingCache.get(visit);
-  if (finding === undefined) {
-    const diagnosis = diagnoseRequest(moment, visit.cause ?? '');
-    const reason = diagnosis?.reason;
-    const root = reason?.kind === 'slow' || reason?.kind === 'too-slow' ? reason.delay : reason;
-    finding = {
-      visit,
-      kind: reason?.kind,
-      service:
-        reason?.kind === 'connection' && reason.failure.kind === 'no-endpoints' ? reason.failure.service : undefined,
-      overload: root && 'overload' in root ? root.overload : undefined,
-      why: diagnosis && reasonTexts(moment.world, diagnosis)[0],
-      origin: diagnosis && originOf(moment.history, evidenceOfRequest(moment, diagnosis).causes),
-    };
-    findingCache.set(visit, finding);
-  }
-  return finding;
+function overloadOf({ diagnosis }: Attribution): Overload | undefined {
+  const reason = diagnosis?.reason;
+  const root = reason?.kind === 'slow' || reason?.kind === 'too-slow' ? reason.delay : reason;
+  return root && 'overload' in root ? root.overload : undefined;
 }

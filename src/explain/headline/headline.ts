@@ -4,7 +4,7 @@ import type { Notice } from '../../observe/notices/notice.ts';
 import { parseTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import { MAYBE_REAL } from '../answers/answer.ts';
-import type { History } from '../../observe/model/history.ts';
+import type { History, VisitRecord } from '../../observe/model/history.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import { countdown } from '../../observe/selectors/time-text.ts';
@@ -65,6 +65,8 @@ export interface Moment {
   readonly fresh: Micros;
   /** Visits have failed for another reason, so the headline leaves them out. */
   readonly omitsVisits?: boolean;
+  /** The recent failed or slow requests that aren't traced to the headline's cause. `isTraced`: each has another known cause. */
+  readonly otherVisits?: { readonly visits: ReadonlySet<VisitRecord>; readonly isTraced: boolean };
   /** In an exercise, a command may be meant to fail, so its failure is no hint that something is wrong. */
   readonly hidesDiagnosis?: boolean;
 }

@@ -7,7 +7,8 @@ import { readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { answerOf } from '../answers/index.ts';
 import { answerOfMissingPart } from '../answers/missing-part.ts';
-import { explain, type Explanation, type Origin } from '../questions/index.ts';
+import type { Attribution } from '../causes/attribution.ts';
+import { explain, type Explanation } from '../questions/index.ts';
 import { pathOf } from '../request-path.ts';
 import { subjectOf } from '../subject.ts';
 import { autoscalers } from './autoscalers.ts';
@@ -15,7 +16,7 @@ import { calls } from './calls.ts';
 import { controlPlane } from './control-plane.ts';
 import { drains } from './drains.ts';
 import { withFailedCommand } from './failed-command.ts';
-import { incidentOf } from './failed-visits.ts';
+import { incidentOf, withCause } from './failed-visits.ts';
 import { gateways } from './gateways.ts';
 import { verified } from './health.ts';
 import { jobs } from './jobs.ts';
@@ -103,10 +104,10 @@ function mostImportant(moment: Moment): Headline {
   }
   const failures = incidentOf(moment);
   if (failures === undefined) return withOrigin(moment, ranked(moment)[0] ?? calm(moment));
-  const related = relatedTo(moment, failures.origins);
+  const related = relatedTo(moment, failures.causes);
   const isSymptom = related === undefined || related.topic === 'no-match';
   const backend = isSymptom && failures.service ? failingBackendOf(moment, failures.service) : undefined;
-  if (backend !== undefined && (backend.origin || backend.topic === 'refused' || failures.origins.length === 0)) {
+  if (backend !== undefined && (backend.origin || backend.topic === 'refused' || failures.causes.length === 0)) {
     const [unrelated] = ranked({ ...moment, omitsVisits: true });
     if ((unrelated?.rank ?? 0) <= Rank.news) return backend;
   }
@@ -126,13 +127,14 @@ function mostImportant(moment: Moment): Headline {
 const MAX_CANDIDATES = 6;
 
 /** A headline may speak of failed visits only if both have the same cause. */
-function relatedTo(moment: Moment, origins: readonly Origin[]): Headline | undefined {
-  const candidates =
-    origins.length === 0 ? [] : ranked(moment).filter(({ rank, topic }) => rank >= Rank.lasting && topic !== 'fault');
-  for (const candidate of candidates.slice(0, MAX_CANDIDATES)) {
+function relatedTo(moment: Moment, causes: readonly Attribution[]): Headline | undefined {
+  const candidatesAt = (when: Moment): Headline[] =>
+    ranked(when).filter(({ rank, topic }) => rank >= Rank.lasting && topic !== 'fault');
+  for (const [i, candidate] of (causes.length === 0 ? [] : candidatesAt(moment)).slice(0, MAX_CANDIDATES).entries()) {
     const origin = candidate.origin ?? findingOf(moment, candidate)?.origin;
-    if (origins.some(({ at, command }) => at === origin?.at && command === origin.command))
-      return { ...candidate, origin };
+    const cause = origin && causes.find((one) => one.origin?.at === origin.at && one.origin.command === origin.command);
+    // The same headline, but its counts tell the requests with other causes apart.
+    if (cause !== undefined) return { ...(candidatesAt(withCause(moment, cause))[i] ?? candidate), origin };
   }
   return undefined;
 }

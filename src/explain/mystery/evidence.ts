@@ -1,9 +1,11 @@
-// What a student could have seen of a mystery's fault. Every clue is measured in the run.
-import { isAnswered } from '../../api/visitors.ts';
+// What a student could have seen of a mystery's fault. Every clue is measured in the run, and traced to that fault.
+import { isAnswered, resultOf } from '../../api/visitors.ts';
+import { impactOnProbes } from '../../observe/diagnosis/fault-impact.ts';
 import { hitsOfFault } from '../../observe/model/fault-hits.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
 import { between } from '../../observe/model/ring.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
+import { sentAt } from '../../observe/model/visits.ts';
 import { directoryOf } from '../../observe/selectors/directory.ts';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { span } from '../../observe/selectors/time-text.ts';
@@ -13,7 +15,9 @@ import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { DirectoryEntry } from '../../sim/directory.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { podsOf, targetName, type PodTarget } from '../../sim/faults/pod-target.ts';
-import { healthySince, podRunning, type Records } from './traffic.ts';
+import { attributeAll } from '../causes/attribution.ts';
+import type { Facts } from '../questions/question.ts';
+import { healthySince, podRunning } from './traffic.ts';
 
 export interface Clue {
   readonly text: string;
@@ -21,63 +25,96 @@ export interface Clue {
   readonly command?: string;
 }
 
-interface Case extends Records {
+interface Case extends Facts {
   readonly fault: FaultSpan;
   readonly target: PodTarget;
   readonly pods: readonly DirectoryEntry[];
   readonly from: Micros;
   readonly to: Micros;
+  /** The requests since the fault began, by their URL. */
+  readonly traffic: readonly Traffic[];
+}
+
+interface Traffic {
+  readonly url: string;
+  readonly visits: readonly VisitRecord[];
+  /** The median latency before the fault. */
+  readonly usual: Micros | undefined;
+  /** The requests that failed or took longer than usual, and those among them that are traced to the mystery's fault. */
+  readonly unusual: readonly VisitRecord[];
+  readonly harmed: readonly VisitRecord[];
 }
 
 const NOTICEABLE: Micros = SECOND / 5;
 const MAX_URLS = 3;
 const MAX_LINE = 160;
 
-export function evidenceOf({ world, history }: Records, fault: FaultSpan): Clue[] {
+export function evidenceOf(facts: Facts, fault: FaultSpan): Clue[] {
   if (fault.scope === undefined) return [];
   const { target } = fault.scope;
-  const pods = podsOf(directoryOf(world), target);
-  const facts = { world, history, fault, target, pods, from: fault.at, to: fault.until ?? world.now };
-  return [visitClues, logClues, networkClues, usageClues, killClues, probeClues].flatMap((read) => read(facts));
+  const pods = podsOf(directoryOf(facts.world), target);
+  const [from, to] = [fault.at, fault.until ?? facts.world.now];
+  const found = { ...facts, fault, target, pods, from, to, traffic: trafficOf(facts, fault, to) };
+  return [visitClues, logClues, networkClues, usageClues, killClues, probeClues].flatMap((read) => read(found));
 }
 
 const inNamespace = ({ namespace }: PodTarget): string => (namespace === 'default' ? '' : ` -n ${namespace}`);
 
-function visitClues({ history, from, to }: Case): Clue[] {
-  const before = between(history.answers, healthySince(history, from), from).filter(isAnswered);
-  const during = between(history.answers, from, to).filter(({ at, took }) => at - took >= from);
+function trafficOf(facts: Facts, { id, at: from }: FaultSpan, to: Micros): Traffic[] {
+  const { history } = facts;
+  const healthy = between(history.answers, healthySince(history, from), from).filter(isAnswered);
+  const during = between(history.answers, from, to).filter((visit) => sentAt(visit) >= from);
   const urls = [...new Set(during.map(({ url }) => url))].sort().slice(0, MAX_URLS);
   return urls.map((url) => {
-    const to = (visit: VisitRecord): boolean => visit.url === url;
-    return { text: visitsText(url, before.filter(to), during.filter(to)), command: `time curl -i -m 5 ${url}` };
+    const before = healthy.filter((visit) => visit.url === url);
+    const visits = during.filter((visit) => visit.url === url);
+    const usual = before.length === 0 ? undefined : percentile(before, 0.5);
+    const unusual = visits.filter((visit) => resultOf(visit) !== 'served' || visit.took > (usual ?? 0) + NOTICEABLE);
+    const harm = attributeAll(facts, unusual);
+    return { url, visits, usual, unusual, harmed: unusual.filter((visit) => harm.get(visit)?.fault?.id === id) };
   });
 }
 
-function visitsText(url: string, before: readonly VisitRecord[], during: readonly VisitRecord[]): string {
+function visitClues({ traffic }: Case): Clue[] {
+  return traffic.map((one) => ({ text: visitsText(one), command: `time curl -i -m 5 ${one.url}` }));
+}
+
+function visitsText({ url, visits, usual, unusual, harmed }: Traffic): string {
   const share = (some: readonly VisitRecord[]): string =>
-    `${some.length} of ${counted(during.length, 'request')} to ${url}`;
-  const failed = during.filter((visit) => !isAnswered(visit));
+    `${some.length} of ${counted(visits.length, 'request')} to ${url}`;
+  const time = (some: readonly VisitRecord[]): string => span(percentile(some, 0.5));
+  const failed = harmed.filter((visit) => !isAnswered(visit) || resultOf(visit) === 'rejected');
   const results = listed([...new Set(failed.map(({ status }) => String(status ?? 'no response')))]);
-  if (failed.length > 0) return `${share(failed)} failed (${results}) after about ${span(percentile(failed, 0.5))}.`;
-  if (before.length === 0) return `${share(during)} succeeded, in about ${span(percentile(during, 0.5))}.`;
-  const usual = percentile(before, 0.5);
-  const slow = during.filter(({ took }) => took > usual + NOTICEABLE);
-  if (slow.length > 0) return `${share(slow)} took about ${span(percentile(slow, 0.5))}, up from ${span(usual)}.`;
+  if (failed.length > 0) return `${share(failed)} failed (${results}) after about ${time(failed)}.`;
+  if (harmed.length > 0)
+    return `${share(harmed)} took about ${time(harmed)}${usual === undefined ? '' : `, up from ${span(usual)}`}.`;
+  if (unusual.length > 0) return `${share(unusual)} had errors or delays, but no record ties them to this fault.`;
+  if (usual === undefined) return `${share(visits)} got a response, in about ${time(visits)}.`;
   return `Requests to ${url} kept their status and their speed.`;
 }
 
-/** The most frequent log line of a kind that no application wrote just before the fault. */
-function logClues({ world, history, from, to }: Case): Clue[] {
+/** The most frequent log line of a new kind that an application wrote for a call that the fault had harmed. */
+function logClues({ world, history, fault, traffic, from, to }: Case): Clue[] {
   const shapeOf = (line: string): string => line.replace(/\d+/g, '0');
+  const requests = new Set(traffic.flatMap(({ harmed }) => harmed.map(({ cause }) => cause)));
+  // A Pod's own calls belong to no visitor's request, so the fault's hits tell which of them it spoiled.
+  const ownCalls = between(history.faultHits, from, to).filter(
+    ({ fault: id, effect, cause = '' }) =>
+      id === fault.id && effect !== 'delay' && history.causes.get(cause)?.action.by !== 'visitor',
+  );
+  const callers = new Set(ownCalls.map(({ client, cause }) => `${client} ${cause}`));
+  const served = new Set(
+    traffic.flatMap(({ visits, unusual }) => (unusual.length === 0 ? visits : []).map(({ cause }) => cause)),
+  );
   const known = new Set<string>();
   const found: { readonly pod: DirectoryEntry; readonly line: string }[] = [];
   for (const [process, output] of history.outputs) {
     const pod = podRunning(world, process);
     if (pod === undefined || isSystem(pod.namespace)) continue;
-    for (const { at, text } of between(output, healthySince(history, from), to))
+    for (const { at, text, cause } of between(output, healthySince(history, from), to))
       for (const line of text.split('\n').filter((each) => each.trim() !== '')) {
-        if (at >= from) found.push({ pod, line });
-        else known.add(shapeOf(line));
+        if (at < from || served.has(cause)) known.add(shapeOf(line));
+        else if (requests.has(cause) || callers.has(`${pod.uid} ${cause}`)) found.push({ pod, line });
       }
   }
   const counts = new Map<string, number>();
@@ -136,7 +173,8 @@ function usageClues({ world, history, fault, target, pods, from, to }: Case): Cl
   return peak === 0 ? [] : [{ text, command: `kubectl top pods${inNamespace(target)}` }];
 }
 
-function killClues({ world, history, pods, from }: Case): Clue[] {
+function killClues({ world, history, fault, pods, from }: Case): Clue[] {
+  if (fault.fault !== 'memory-leak') return [];
   const killed = pods.find(({ namespace, name }) => {
     const key = `${PREFIX.pods}${namespace}/${name}`;
     const { containerStatuses = [] } = readAs('pods', world.pods.get(key)).status ?? {};
@@ -148,8 +186,14 @@ function killClues({ world, history, pods, from }: Case): Clue[] {
   return [{ text: `${killed.name} last terminated with the reason OOMKilled.`, command }];
 }
 
-function probeClues({ history, target, pods, from, to }: Case): Clue[] {
-  const failures = between(history.failedProbes, from, to).filter(({ uid }) => pods.some((pod) => pod.uid === uid));
+function probeClues(facts: Case): Clue[] {
+  const { world, history, fault, target, pods, from, to } = facts;
+  const failures = pods.flatMap(({ uid, namespace, name }) => {
+    const pod = readAs('pods', world.pods.get(`${PREFIX.pods}${namespace}/${name}`));
+    return between(history.failedProbes, from, to).filter(
+      (failure) => failure.uid === uid && impactOnProbes(facts, pod, failure.at)?.fault.id === fault.id,
+    );
+  });
   const [last, name] = [failures.at(-1), targetName(target)];
   if (last === undefined) return [];
   const text = `The kubelet's probes of ${name} failed ${counted(failures.length, 'time')}, so the Pods themselves weren't responding.`;

@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { chainOf, type History } from '../../observe/model/history.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { positionOf } from '../../proof/actions.ts';
@@ -23,7 +23,7 @@ export function stepsBehind(facts: Facts, { effect, steps, target }: ProofQuesti
       effect.kind === 'visits' &&
       one.at <= effect.at &&
       one.url === (effect.url ?? one.url) &&
-      outcomeOf(one) === (effect.slow ? 'slow' : 'failed'),
+      resultOf(one) === ((effect.slow && 'slow') ?? (effect.rejected && 'rejected') ?? 'failed'),
   );
   const about = (one: Target | undefined) => one && explain(facts, one)?.steps;
   return about(visit && { kind: 'request', id: visit.cause ?? '' }) ?? steps ?? about(target) ?? [];

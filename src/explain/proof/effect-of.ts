@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import type { Notice } from '../../observe/notices/notice.ts';
 import { RECOVERY } from '../../observe/notices/visits-fail.ts';
 import { effectOfNotice, type Effect } from '../../proof/effect.ts';
@@ -23,11 +23,11 @@ export function effectOf(world: World, history: History, target: Target): Effect
   if (target.kind === 'request') {
     const visit = findVisit(history, target.id);
     // A proof measures the visitors' requests, which a load isn't one of.
-    if (visit !== undefined) return visit.load || outcomeOf(visit) === 'served' ? undefined : effectOfVisit(visit);
+    if (visit !== undefined) return visit.load || resultOf(visit) === 'served' ? undefined : effectOfVisit(visit);
   }
   const recent = between(history.answers, at - RECOVERY + 1, at);
   const bad =
-    recent.findLast((one) => outcomeOf(one) === 'failed') ?? recent.findLast((one) => outcomeOf(one) === 'slow');
+    recent.findLast((one) => resultOf(one) === 'failed') ?? recent.findLast((one) => resultOf(one) === 'slow');
   const notice = noticesAbout(world, history, target).at(-1);
   return (
     ownEffect(world, history, target) ??
@@ -38,7 +38,14 @@ export function effectOf(world: World, history: History, target: Target): Effect
 }
 
 export function effectOfVisit(visit: VisitRecord): Effect {
-  return { kind: 'visits', url: visit.url, at: visit.at, ...(outcomeOf(visit) === 'slow' && { slow: true }) };
+  const result = resultOf(visit);
+  return {
+    kind: 'visits',
+    url: visit.url,
+    at: visit.at,
+    ...(result === 'slow' && { slow: true }),
+    ...(result === 'rejected' && { rejected: true }),
+  };
 }
 
 function ownEffect(world: World, history: History, target: Target): Effect | undefined {

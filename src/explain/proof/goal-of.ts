@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -51,7 +51,7 @@ function ofCommand({ world, history }: Observed, id: string): Goal | undefined {
 }
 
 function ofVisit(visit: VisitRecord, at: number): Goal | undefined {
-  return outcomeOf(visit) === 'served' ? undefined : { kind: visit.load ? 'page' : 'visits', url: visit.url, at };
+  return resultOf(visit) === 'served' ? undefined : { kind: visit.load ? 'page' : 'visits', url: visit.url, at };
 }
 
 /** The failed connections and lookups of the last minute, the newest last. */
@@ -77,7 +77,7 @@ function ofConnections(run: Observed, key?: string): Goal | undefined {
 /** A Service, a route or a policy has no failure of its own, so it is judged by the last request that failed. */
 function ofLastRequest(run: Observed): Goal | undefined {
   const { world, history } = run;
-  const visit = allVisits(history).findLast((each) => outcomeOf(each) !== 'served');
+  const visit = allVisits(history).findLast((each) => resultOf(each) !== 'served');
   if (visit !== undefined && world.now - visit.at < MINUTE) return ofVisit(visit, world.now);
   const { cause } = failedCalls(run).at(-1) ?? {};
   // A Pod's own calls also descend from the command that created it.

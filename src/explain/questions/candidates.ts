@@ -1,5 +1,5 @@
 // Subjects for the list of all questions, the most interesting first.
-import { outcomeOf, type VisitOutcome } from '../../api/visitors.ts';
+import { resultOf, type RequestResult } from '../../api/visitors.ts';
 import { etcdLeader, leaseHolder } from '../../observe/model/leaders.ts';
 import { partsOfKey, PREFIX } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
@@ -53,9 +53,9 @@ export function etcdMembers({ world }: Facts): Target[] {
   return hosts.map((host) => ({ kind: 'component', host, program: 'etcd' }));
 }
 
-export function visits({ history }: Facts, ...only: readonly VisitOutcome[]): Target[] {
+export function visits({ history }: Facts, ...only: readonly RequestResult[]): Target[] {
   return history.answers.items
-    .filter((answer) => only.length === 0 || only.includes(outcomeOf(answer)))
+    .filter((answer) => only.length === 0 || only.includes(resultOf(answer)))
     .slice(-MAX_CANDIDATES)
     .reverse()
     .map(({ cause = '' }) => ({ kind: 'request', id: cause }));

@@ -77,10 +77,12 @@ export function waitStep(from: Micros, to: Micros, reason: string): Step {
 }
 
 /** The first action of a person among the steps. */
+export function actionAmong(history: History, steps: readonly Step[]): Cause | undefined {
+  return steps.map(({ key }) => history.causes.get(key)).find((candidate) => candidate && isPerson(candidate.action));
+}
+
 export function originOf(history: History, steps: readonly Step[]): Origin | undefined {
-  const cause = steps
-    .map(({ key }) => history.causes.get(key))
-    .find((candidate) => candidate && isPerson(candidate.action));
+  const cause = actionAmong(history, steps);
   return cause && originAt(history, cause);
 }
 

@@ -64,7 +64,7 @@ export const failure: Question = {
   rank: (facts, subject) => (!isSlow(facts, subject) && pathFor(facts, subject)?.bad === true ? Rank.first : undefined),
   offer: {
     needs: 'No request has failed yet.',
-    candidates: (facts) => [...visits(facts, 'failed'), ...pageLoads(facts, true)],
+    candidates: (facts) => [...visits(facts, 'failed', 'rejected'), ...pageLoads(facts, true)],
   },
   answer: answerOfTrouble,
 };

@@ -1,6 +1,6 @@
 // Decides whether a fault on Pods made a request or a probe fail. Being on its path isn't enough, because a small fault does no harm.
 import type { Pod } from '../../api/types.gen.ts';
-import { isAnswered, outcomeOf } from '../../api/visitors.ts';
+import { isAnswered, resultOf } from '../../api/visitors.ts';
 import { MINUTE, SECOND, type Micros, type ProcessId } from '../../sim/env.ts';
 import type { FaultHit } from '../model/fault-hits.ts';
 import { podOfProcess } from '../model/fold-traffic.ts';
@@ -40,23 +40,26 @@ const MIN_WAIT = SECOND / 20;
 
 export function impactOnVisit(run: Observed, visit: VisitRecord): Impact | undefined {
   const { history, world } = run;
-  const { at, took, cause, status } = visit;
-  const outcome = outcomeOf(visit);
-  if (!history.faults.items.some(mayHitPods) || (outcome === 'served' && (status ?? 0) < 400)) return undefined;
-  const from = at - took + (outcome === 'slow' ? 0 : (visit.retries?.took ?? 0));
-  const packets = between(history.visitPackets, from, at).filter((packet) => packet.cause === cause);
-  const hits = between(history.faultHits, from, at).filter((hit) => hit.cause === cause);
-  const attempt = { from, to: at, packets, hits };
-  if (outcome === 'slow') return impactOfSlowness(run, visit, attempt);
+  const { at, took, status } = visit;
+  const result = resultOf(visit);
+  if (!history.faults.items.some(mayHitPods) || result === 'served') return undefined;
+  if (result === 'slow') return impactOfSlowness(run, visit);
+  const attempt = attemptOf(run, visit, at - took + (visit.retries?.took ?? 0));
   const injected = attempt.hits.findLast(
     (hit) => hit.effect === 'http-error' && (!isAnswered(visit) || hit.status === status),
   );
   if (injected !== undefined || isAnswered(visit)) return impactOfHit(run, attempt, injected);
   // The first error response comes from the server that gave up. Without any response, the visitor did.
-  const error = status === undefined ? undefined : packets.find(({ label }) => (label?.status ?? 0) >= 500);
+  const error = status === undefined ? undefined : attempt.packets.find(({ label }) => (label?.status ?? 0) >= 500);
   const waiter = error && podOfProcess(world, error.from);
   if (error && !waiter) return undefined;
   return impactOfFailure(run, { ...attempt, to: error?.at ?? at }, waiter?.uid);
+}
+
+function attemptOf({ history }: Observed, { at, cause }: VisitRecord, from: Micros): Attempt {
+  const packets = between(history.visitPackets, from, at).filter((packet) => packet.cause === cause);
+  const hits = between(history.faultHits, from, at).filter((hit) => hit.cause === cause);
+  return { from, to: at, packets, hits };
 }
 
 /** `waiter`: the UID of the Pod that gave up at the end of the attempt. Undefined: a client outside the Pods did. */
@@ -116,7 +119,8 @@ export function delayOfHandshake(
   return hit && faultAt(history, hit.fault, hit.at);
 }
 
-function impactOfSlowness(run: Observed, visit: VisitRecord, attempt: Attempt): Impact | undefined {
+export function impactOfSlowness(run: Observed, visit: VisitRecord): Impact | undefined {
+  const attempt = attemptOf(run, visit, visit.at - visit.took);
   const { hits, packets, to } = attempt;
   const delay = diagnoseDelay(run, visit)?.delay;
   if (delay?.kind === 'overload') return undefined;

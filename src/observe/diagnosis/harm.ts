@@ -1,5 +1,5 @@
 // The harm that active faults on Pods are doing to the requests of visitors and the browser.
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { VisitRecord } from '../model/history.ts';
@@ -33,7 +33,7 @@ export function ongoingHarm(run: Observed, now: Micros): Harm[] {
     visits.sort((a, b) => a.at - b.at),
     ({ url }) => url,
   );
-  const isSlow = ({ visit }: Harm): number => Number(outcomeOf(visit) === 'slow');
+  const isSlow = ({ visit }: Harm): number => Number(resultOf(visit) === 'slow');
   return [...byUrl.values()].flatMap((own) => harmAmong(run, own, now) ?? []).sort((a, b) => isSlow(a) - isSlow(b));
 }
 
@@ -50,7 +50,7 @@ function harmAmong(run: Observed, visits: readonly VisitRecord[], now: Micros): 
   // One request stands for its second, so that the cost doesn't grow with the rate.
   const secondOf = (i: number): number => Math.floor((bad[i]?.at ?? -1) / SECOND);
   const samples = bad.filter((_, i) => secondOf(i) !== secondOf(i - 1)).slice(-MAX_SAMPLES);
-  const visit = samples.findLast((sample) => outcomeOf(sample) !== 'slow') ?? samples.at(-1);
+  const visit = samples.findLast((sample) => resultOf(sample) !== 'slow') ?? samples.at(-1);
   const impact = visit && impactOf(run, visit);
   // A fault that was resized since has a later start.
   if (!visit || !impact || (run.world.faults.get(impact.fault.id)?.at ?? Infinity) > impact.fault.at) return undefined;
@@ -60,7 +60,7 @@ function harmAmong(run: Observed, visits: readonly VisitRecord[], now: Micros): 
   return isByChance || !isOver(later) ? { visit, impact, isPartial } : undefined;
 }
 
-const isBad = (visit: VisitRecord): boolean => outcomeOf(visit) !== 'served' || (visit.status ?? 0) >= 400;
+const isBad = (visit: VisitRecord): boolean => resultOf(visit) !== 'served';
 
 /** A fault may hit few requests, so regular traffic needs a much longer streak of good ones than any before. */
 function isOver(visits: readonly VisitRecord[]): boolean {

@@ -5,13 +5,13 @@ import { podOfProcess } from '../model/fold-traffic.ts';
 import type { History, Loss, Message, Routing, VisitRecord } from '../model/history.ts';
 import { nameOfProcess } from '../model/leaders.ts';
 import type { PageLoad } from '../model/page-loads.ts';
-import type { Ring } from '../model/ring.ts';
+import { between, type Ring } from '../model/ring.ts';
 import type { Trip } from '../model/trips.ts';
 import { findVisit } from '../model/visits.ts';
 import { objectAt, objectsAt, type Observed } from '../model/writes.ts';
 import { diagnoseConnection, lossOf, type ConnectionReason } from './connection.ts';
 import { diagnoseDelay, type Timing } from './delay.ts';
-import { impactOnVisit, type Impact } from './fault-impact.ts';
+import { impactOfSlowness, impactOnVisit, type Impact } from './fault-impact.ts';
 import { diagnoseMachineKill, type MachineKill } from './machine-memory.ts';
 import { diagnoseLookup, type FailedLookup } from './name-servers.ts';
 import { diagnoseProbes, type QueuedProbe } from './overload.ts';
@@ -105,10 +105,18 @@ export function diagnoseRequest(run: Observed, id: string): RequestDiagnosis | u
       ? reason.routing.result === 'redirected'
       : ['answered', 'connected'].includes(reason.kind);
   const impact = visit && !hasOwnCause(reason) ? impactOnVisit(run, visit) : undefined;
-  const diagnosis = { ...found, reason, impact, bad: !isFine || impact !== undefined || (load?.status ?? 0) >= 400 };
+  const diagnosis = { ...found, reason, impact, bad: !isFine || impact !== undefined || (visit?.status ?? 0) >= 400 };
   if (visit !== undefined && (impact || ['slow', 'too-slow', 'queued-probe'].includes(reason.kind)))
     known.set(visit, diagnosis);
   return diagnosis;
+}
+
+/** Why a request took as long as it did, even if that was too short to count as slow. */
+export function diagnoseLatency(run: Observed, diagnosis: RequestDiagnosis, visit: VisitRecord): RequestDiagnosis {
+  const timing = diagnoseDelay(run, visit);
+  return timing
+    ? { ...diagnosis, reason: { kind: 'slow', ...timing }, impact: impactOfSlowness(run, visit) }
+    : diagnosis;
 }
 
 /** The request would have failed like this without any fault that it met on its way. */
@@ -252,9 +260,8 @@ function follow(run: Observed, trip: Trip | undefined, before: readonly Trip[]):
 /** Connections of the server for this request. A proxy may use an older connection again, so packets count, too. */
 function furtherTrips({ trips, messages }: History, { to, cause, at }: Trip): readonly Trip[] {
   const used = new Set<string>();
-  for (const message of messages.items)
-    if (message.at >= at && message.cause === cause && message.from === to && message.protocol === 'pod')
-      used.add(message.connection);
+  for (const message of between(messages, at, Infinity))
+    if (message.cause === cause && message.from === to && message.protocol === 'pod') used.add(message.connection);
   return trips.items.filter(
     (trip) => trip.from === to && (used.has(trip.connection) || (trip.cause === cause && trip.at >= at)),
   );

@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { SECOND, type ProcessId } from '../../sim/env.ts';
 import type { LoadRecord } from '../../sim/load-records.ts';
 import type { DialRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
@@ -12,7 +12,16 @@ const MAX_DIALS = 60;
 const MAX_CALLS = 1_000;
 const MAX_URLS = 200;
 export const RECENT_SECONDS = 10;
-export const NO_VISITS: VisitCounts = { served: 0, slow: 0, failed: 0 };
+export const NO_VISITS: VisitCounts = { served: 0, slow: 0, rejected: 0, failed: 0 };
+
+export const addCounts = (a: VisitCounts, b: VisitCounts): VisitCounts => ({
+  served: a.served + b.served,
+  slow: a.slow + b.slow,
+  rejected: a.rejected + b.rejected,
+  failed: a.failed + b.failed,
+});
+
+export const totalOf = ({ served, slow, rejected, failed }: VisitCounts): number => served + slow + rejected + failed;
 
 type Attempt = DialRecord & { readonly from: ProcessId; readonly to?: ProcessId; readonly result: Dial['result'] };
 
@@ -77,7 +86,7 @@ export function podAt(world: World, address: string): SandboxState | undefined {
 
 export function foldVisit(world: World, { at, cause = '' }: TraceHead, note: Extract<TraceNote, { type: 'internet' }>) {
   const before: VisitTotal = world.visits.get(note.url) ?? { ...NO_VISITS, seconds: [] };
-  const outcome = outcomeOf(note);
+  const outcome = resultOf(note);
   const start = at - (at % SECOND);
   const second = before.seconds.findLast((one) => one.at === start) ?? { ...NO_VISITS, at: start };
   const earlier = before.seconds.filter((one) => one !== second).slice(-RECENT_SECONDS);
@@ -86,7 +95,7 @@ export function foldVisit(world: World, { at, cause = '' }: TraceHead, note: Ext
     [outcome]: before[outcome] + 1,
     seconds: [...earlier, { ...second, [outcome]: second[outcome] + 1 }],
   };
-  if (outcome === 'failed') after.lastFailure = { at, cause, status: note.status ?? 0 };
+  if (outcome === 'failed' || outcome === 'rejected') after.lastFailure = { at, cause, status: note.status ?? 0 };
   if (outcome === 'slow') after.lastSlow = { at, cause, took: note.took };
   putNewest(world.visits, note.url, after, MAX_URLS);
 }

@@ -82,6 +82,7 @@ export interface OutputLine {
   readonly at: Micros;
   readonly stream: 'stdout' | 'stderr';
   readonly text: string;
+  readonly cause?: string | undefined;
 }
 
 export type Message = TraceHead &
@@ -196,7 +197,7 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
     case 'output':
       // Its answers are long, and nobody reads them here.
       if (event.process === Dashboard.process) return;
-      foldOutput(history, event.process, { at: event.at, stream: event.stream, text: event.text });
+      foldOutput(history, event.process, { at: event.at, stream: event.stream, text: event.text, cause: event.cause });
       return;
     case 'packet':
       push(history.messages, event);

@@ -1,5 +1,6 @@
 // Explanations treat a load of the browser as a visit, although no count of visits includes it.
 import { FAILURE_CODES } from '../../sim/browser-notes.ts';
+import type { Micros } from '../../sim/env.ts';
 import type { History, VisitRecord } from './history.ts';
 import type { PageLoad } from './page-loads.ts';
 
@@ -20,6 +21,8 @@ export function asVisit(load: PageLoad): VisitRecord {
   asVisits.set(load, visit);
   return visit;
 }
+
+export const sentAt = ({ at, took }: VisitRecord): Micros => at - took;
 
 /** The visit or the load that has this cause. */
 export function findVisit({ answers, pageLoads }: History, cause: string): VisitRecord | undefined {

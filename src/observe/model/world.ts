@@ -90,10 +90,11 @@ export interface Names {
   readonly members: ReadonlyMap<string, string>;
 }
 
-/** Each visit counts under one of the three results. */
+/** Each visit counts under one result. */
 export interface VisitCounts {
   readonly served: number;
   readonly slow: number;
+  readonly rejected: number;
   readonly failed: number;
 }
 
@@ -101,7 +102,7 @@ export interface VisitTotal extends VisitCounts {
   /** The newest seconds in which visits have ended, for `recentCounts`. */
   readonly seconds: readonly (VisitCounts & { readonly at: Micros })[];
   readonly lastSlow?: { readonly at: Micros; readonly cause: string; readonly took: Micros };
-  /** The last visit that failed. `result`: its status, or 0 if it got no answer. */
+  /** The last visit that failed or was rejected. `status` is 0 if it got no answer. */
   readonly lastFailure?: { readonly at: Micros; readonly cause: string; readonly status: number };
 }
 

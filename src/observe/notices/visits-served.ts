@@ -1,4 +1,4 @@
-import { isAnswered, outcomeOf } from '../../api/visitors.ts';
+import { isAnswered, isClientError, isRedirect, outcomeOf } from '../../api/visitors.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { NoticeRule } from './notice.ts';
 import { RECOVERY } from './visits-fail.ts';
@@ -18,9 +18,11 @@ export const visitsServed: NoticeRule = {
         if (event.at - (failedAt.get(url) ?? Infinity) < RECOVERY) return undefined;
         failedAt.delete(url);
         const but = outcomeOf(event.note) === 'slow' ? ', but slowly' : '';
+        const isOtherStatus = isClientError(event.note) || isRedirect(event.note);
+        const result = isOtherStatus ? `now getting ${event.note.status}` : `succeeding again${but}`;
         return {
           subject: { kind: 'request', id: event.cause ?? '' },
-          text: `Requests to ${url} are succeeding again${but}.`,
+          text: `Requests to ${url} are ${result}.`,
           legacyText: `Visitors of ${url} are served again${but}.`,
         };
       },

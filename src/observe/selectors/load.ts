@@ -1,7 +1,7 @@
 // The present load of pods and addresses.
 import { SECOND } from '../../sim/env.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
-import { NO_VISITS, RECENT_SECONDS } from '../model/fold-traffic.ts';
+import { addCounts, NO_VISITS, RECENT_SECONDS } from '../model/fold-traffic.ts';
 import type { VisitCounts, World } from '../model/world.ts';
 
 /** Thousandths. Short bursts stay below this share. */
@@ -35,9 +35,6 @@ export function loadOfPod({ sandboxes, loads }: World, uid: string): PodLoad | u
 
 /** The visits of an address that have ended in this second and the nine before it. */
 export function recentCounts({ visits, now }: World, url: string): VisitCounts {
-  const counts = { ...NO_VISITS };
-  for (const second of visits.get(url)?.seconds ?? [])
-    if (now - second.at < RECENT_SECONDS * SECOND)
-      for (const outcome of ['served', 'slow', 'failed'] as const) counts[outcome] += second[outcome];
-  return counts;
+  const seconds = visits.get(url)?.seconds ?? [];
+  return seconds.filter(({ at }) => now - at < RECENT_SECONDS * SECOND).reduce(addCounts, NO_VISITS);
 }

@@ -1,4 +1,4 @@
-import { Internet, outcomeOf } from '../../api/visitors.ts';
+import { Internet, resultOf } from '../../api/visitors.ts';
 import { RecentMap } from '../../lib/recent-map.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { PacketRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
@@ -104,7 +104,7 @@ export class Series {
     switch (note.type) {
       case 'internet':
         for (const subject of [VISITORS, addressTrack(note.url)]) {
-          add(valuesOf(this.#counts, subject), outcomeOf(note));
+          add(valuesOf(this.#counts, subject), resultOf(note));
           addDuration(valuesOf(this.#counts, subject), 'time', note.took);
         }
         return;

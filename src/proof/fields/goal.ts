@@ -1,6 +1,6 @@
 // What has to work in a trial. A symptom that goes away isn't enough, because it also does so when its Pod or its request is gone.
 import { isConditionTrue } from '../../api/conditions.ts';
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { valueAt } from '../../lib/field-path.ts';
 import { reportOf, statusesOf } from '../../observe/diagnosis/pod-report.ts';
 import type { GodView } from '../../observe/god-view.ts';
@@ -74,7 +74,7 @@ export class GoalProbe implements Probe {
     else if (goal.kind === 'command') this.#seeCommand(goal.line, event);
     else if (goal.kind === 'visits' && note?.type === 'internet' && note.url === goal.url) {
       if (!note.regular) this.requestedAt = event.at;
-      this.#set(event.at, outcomeOf(note) === 'served');
+      this.#set(event.at, resultOf(note) === 'served');
     } else if (goal.kind === 'page' && note?.type === 'browser.loaded' && note.url === goal.url) {
       this.requestedAt = event.at;
       this.#set(event.at, note.result.kind !== 'failure' && note.result.status < 400);

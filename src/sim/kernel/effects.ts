@@ -222,7 +222,12 @@ function changeRoute(world: World, host: Host, change: Extract<Effect, { kind: '
   forgetFlows(world, host);
   reviewRoutes(world, host);
   if (world.trace.observed)
-    world.trace.record(host.name, { kind: 'routes', host: host.name, routes: routesOf(host) }, undefined, at);
+    world.trace.record(
+      host.name,
+      { kind: 'routes', host: host.name, routes: routesOf(host), changed: change.route.to },
+      change.cause,
+      at,
+    );
 }
 
 /** Open connections use the present routes too. Without one, they stall until it is back. */

@@ -22,7 +22,9 @@ const OUTCOMES = ['served', 'slow', 'failed'] as const;
 export function streamsOf(world: World, history: History, apps: Apps): Stream[] {
   const streams = new Map<string, Stream>();
   for (const visit of world.visitors.filter(isRush)) {
-    const counts = recentCounts(world, visit.url);
+    const recent = recentCounts(world, visit.url);
+    // The stream shows the way, which a rejected request has travelled to its end.
+    const counts = { ...recent, served: recent.served + recent.rejected };
     const outcome = OUTCOMES.reduce((most, one) => (counts[one] > counts[most] ? one : most));
     const entrance = apps.wayOf(visit.url);
     const causes = history.answers.items

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { NO_VISITS, RECENT_SECONDS } from '../../observe/model/fold-traffic.ts';
+import { addCounts, NO_VISITS, RECENT_SECONDS, totalOf } from '../../observe/model/fold-traffic.ts';
 import type { VisitCounts } from '../../observe/model/world.ts';
 import { recentCounts } from '../../observe/selectors/load.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
@@ -13,12 +13,6 @@ import { rateText, useRateSlider } from './rate-slider.ts';
 
 /** A failure counts as news for this long. */
 const RECENT = 5 * SECOND;
-
-const add = (a: VisitCounts, b: VisitCounts): VisitCounts => ({
-  served: a.served + b.served,
-  slow: a.slow + b.slow,
-  failed: a.failed + b.failed,
-});
 
 /** It counts single visits. In a rush, it shows their rate and the shares of their results. */
 export function VisitorsCard({ card }: { readonly card: Card }): ReactNode {
@@ -48,9 +42,9 @@ export function VisitorsCard({ card }: { readonly card: Card }): ReactNode {
         <small>{slider === undefined ? 'Visitors, stopped' : rushes ? 'Visitors' : `Visitors · ${rate}/s`}</small>{' '}
         {name !== undefined && <small translate="no">{name}</small>}{' '}
         {rushes ? (
-          <Shares rate={rate} {...urls.map((url) => recentCounts(world, url)).reduce(add)} />
+          <Shares rate={rate} {...urls.map((url) => recentCounts(world, url)).reduce(addCounts)} />
         ) : (
-          <Counts {...totals.reduce(add, NO_VISITS)} />
+          <Counts {...totals.reduce(addCounts, NO_VISITS)} />
         )}
         {isFailing && !rushes && (
           <small data-bad> {failure.status === 0 ? 'no response' : `error ${failure.status}`}</small>
@@ -61,7 +55,7 @@ export function VisitorsCard({ card }: { readonly card: Card }): ReactNode {
   );
 }
 
-function Counts({ served, slow, failed }: VisitCounts): ReactNode {
+function Counts({ served, slow, rejected, failed }: VisitCounts): ReactNode {
   return (
     <>
       <span>
@@ -72,6 +66,11 @@ function Counts({ served, slow, failed }: VisitCounts): ReactNode {
           <strong>{thousands(slow)}</strong> slow{' '}
         </span>
       )}
+      {rejected > 0 && (
+        <span data-bad>
+          <strong>{thousands(rejected)}</strong> got 4xx{' '}
+        </span>
+      )}
       <span data-bad={failed > 0 || undefined}>
         <strong>{thousands(failed)}</strong> failed
       </span>
@@ -79,8 +78,9 @@ function Counts({ served, slow, failed }: VisitCounts): ReactNode {
   );
 }
 
-function Shares({ rate, served, slow, failed }: VisitCounts & { readonly rate: string }): ReactNode {
-  const all = served + slow + failed;
+function Shares({ rate, ...counts }: VisitCounts & { readonly rate: string }): ReactNode {
+  const { slow, rejected, failed } = counts;
+  const all = totalOf(counts);
   const share = (count: number): string =>
     all === 0 ? '–' : `${count && (Math.round((100 * count) / all) || '< 1')} %`;
   return (
@@ -91,6 +91,11 @@ function Shares({ rate, served, slow, failed }: VisitCounts & { readonly rate: s
       <span data-slow={slow > 0 || undefined}>
         <b>{share(slow)}</b> slow
       </span>{' '}
+      {rejected > 0 && (
+        <span data-bad>
+          <b>{share(rejected)}</b> got 4xx{' '}
+        </span>
+      )}
       <span data-bad={failed > 0 || undefined}>
         <b>{share(failed)}</b> failed
       </span>{' '}

@@ -1,8 +1,7 @@
 // The boxes around the cluster: its clients, its load balancers, its visitors and the cloud.
 import { memo, useMemo, type ReactNode } from 'react';
-import { outcomeOf } from '../../api/visitors.ts';
-import { NO_VISITS } from '../../observe/model/fold-traffic.ts';
-import type { VisitCounts } from '../../observe/model/world.ts';
+import { resultOf } from '../../api/visitors.ts';
+import { addCounts, NO_VISITS, totalOf } from '../../observe/model/fold-traffic.ts';
 import { recentCounts } from '../../observe/selectors/load.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import { useTrace } from '../session/use-run.ts';
@@ -43,36 +42,34 @@ export const Site = memo(function Site({ view, box, role, ...marks }: Props): Re
 
 const SHOWN_RESULTS = 10;
 
-const add = (a: VisitCounts, b: VisitCounts): VisitCounts => ({
-  served: a.served + b.served,
-  slow: a.slow + b.slow,
-  failed: a.failed + b.failed,
-});
-const totalOf = ({ served, slow, failed }: VisitCounts): number => served + slow + failed;
-
 /** The counts are those of the last ten seconds, or of all visits once they have stopped. */
 function readVisits({ model: { world, history } }: TraceState) {
-  const all = [...world.visits.values()].reduce(add, NO_VISITS);
-  const recent = [...world.visits.keys()].map((url) => recentCounts(world, url)).reduce(add, NO_VISITS);
+  const all = [...world.visits.values()].reduce(addCounts, NO_VISITS);
+  const recent = [...world.visits.keys()].map((url) => recentCounts(world, url)).reduce(addCounts, NO_VISITS);
   const isRecent = totalOf(recent) > 0;
   const counts = isRecent ? recent : all;
-  const { slow, failed } = counts;
+  const { slow, rejected, failed } = counts;
   return {
     percent: totalOf(counts) === 0 ? undefined : Math.floor((100 * counts.served) / totalOf(counts)),
     period: isRecent ? 'The last ten seconds' : 'All requests so far',
     slow,
+    rejected,
     failed,
     failedEarlier: failed === 0 ? all.failed : 0,
-    last: history.answers.items.slice(-SHOWN_RESULTS).map(outcomeOf),
+    last: history.answers.items.slice(-SHOWN_RESULTS).map(resultOf),
   };
 }
 
 function Visits(): ReactNode {
   const read = useMemo(() => stable(readVisits), []);
-  const { percent, period, slow, failed, failedEarlier, last } = useDerived(read, []);
+  const { percent, period, slow, rejected, failed, failedEarlier, last } = useDerived(read, []);
   if (percent === undefined) return <small>none yet</small>;
-  const result = failed > 0 ? 'failed' : slow > 0 ? 'slow' : 'served';
-  const bad = [failed > 0 && `${thousands(failed)} failed`, slow > 0 && `${thousands(slow)} slow`].filter(Boolean);
+  const result = failed + rejected > 0 ? 'failed' : slow > 0 ? 'slow' : 'served';
+  const bad = [
+    failed > 0 && `${thousands(failed)} failed`,
+    rejected > 0 && `${thousands(rejected)} got 4xx`,
+    slow > 0 && `${thousands(slow)} slow`,
+  ].filter(Boolean);
   return (
     <div className={css.visits} role="group" aria-label="requests" data-result={result} title={period}>
       <strong>{percent}%</strong> <small>{slow > 0 ? 'served on time' : 'served'}</small>

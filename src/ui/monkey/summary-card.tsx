@@ -22,12 +22,16 @@ const VERDICTS: Readonly<Record<MonkeyRound['verdict'], string>> = {
 const ORDER = Object.keys(VERDICTS);
 
 export function SummaryCard({ monkey, close }: { readonly monkey: FaultSpan; readonly close: () => void }): ReactNode {
-  const { trace } = useRun();
+  const { trace, options } = useRun();
+  const epoch = options.recording?.epoch ?? options.epoch;
   // Requests that were in flight when the monkey stopped may still time out.
   const settledAt = (monkey.until ?? 0) + MAX_TIMEOUT * MILLISECOND;
   const second = useTrace(({ live }) => Math.floor(Math.min(live.status.now, settledAt) / SECOND));
   // eslint-disable-next-line react-hooks/exhaustive-deps -- `second` tells that the history has grown
-  const summary = useMemo(() => summarizeMonkey(trace.getState().live.model, monkey), [trace, monkey, second]);
+  const summary = useMemo(
+    () => summarizeMonkey({ ...trace.getState().live.model, epoch }, monkey),
+    [trace, epoch, monkey, second],
+  );
   const rounds = summary.rounds.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
   return (
     <Notices>

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from 'vitest';
-import { Cluster } from '../../cluster/cluster.ts';
+import { Cluster, DEFAULT_EPOCH } from '../../cluster/cluster.ts';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { newsAt } from '../../explain/faults/fault-news.ts';
@@ -58,12 +58,25 @@ it('gives each answer evidence that fits no other', async () => {
   for (const command of Object.keys(CLUES)) {
     cluster.fault(command);
     await cluster.runFor(15 * SECOND);
-    const evidence = evidenceOf(model, lastFault()).map(({ text }) => text);
+    const evidence = evidenceOf({ ...model, epoch: DEFAULT_EPOCH }, lastFault()).map(({ text }) => text);
     const fitting = Object.keys(CLUES).filter((each) => CLUES[each]?.test(evidence.join('\n')));
     expect(fitting, evidence.join('\n')).toEqual([command]);
     cluster.fault('heal all');
     await cluster.runFor(35 * SECOND);
   }
+});
+
+it('gives no evidence that comes from the student’s own fault', async () => {
+  cluster.fault('memory-leak 1Mi/s deploy/payments');
+  await cluster.runFor(SECOND);
+  const hidden = lastFault();
+  cluster.fault('pause deploy/payments');
+  await cluster.runFor(15 * SECOND);
+  const evidence = evidenceOf({ ...model, epoch: DEFAULT_EPOCH }, hidden).map(({ text }) => text);
+  expect(evidence.join('\n')).not.toMatch(/failed|began to log/);
+  expect(evidence).toContainEqual(expect.stringMatching(/checkout had errors or delays, but no record ties them/));
+  cluster.fault('heal all');
+  await cluster.runFor(35 * SECOND);
 });
 
 it('keeps the fault out of the news, the checks and the terminal’s errors', async () => {
@@ -98,6 +111,8 @@ it('fits a leak to the memory limit, and shows the OOM kill with a command that 
   expect(command).toBe('memory-leak 2Mi/s deploy/redis');
   cluster.fault(must(command));
   await cluster.runFor(50 * SECOND);
-  const clue = evidenceOf(model, lastFault()).find(({ text }) => text.includes('OOMKilled'));
+  const clue = evidenceOf({ ...model, epoch: DEFAULT_EPOCH }, lastFault()).find(({ text }) =>
+    text.includes('OOMKilled'),
+  );
   expect(await type(must(clue?.command))).toMatch(/Reason: +OOMKilled/);
 });

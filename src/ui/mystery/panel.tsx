@@ -154,7 +154,8 @@ function AnotherButton({ fault }: Props): ReactNode {
 /** It shows what was known at the answer, so the text doesn't change while the student reads it. */
 function Evidence({ fault }: Props): ReactNode {
   const run = useRun();
-  const [clues] = useState(() => evidenceOf(run.trace.getState().live.model, fault));
+  const epoch = run.options.recording?.epoch ?? run.options.epoch;
+  const [clues] = useState(() => evidenceOf({ ...run.trace.getState().live.model, epoch }, fault));
   const type = (command: string): void => {
     openPanel('dock', true);
     runInTerminal(run, [command]);

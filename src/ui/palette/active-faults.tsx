@@ -2,7 +2,7 @@ import { useEffect, type ReactNode } from 'react';
 import { useHasChips } from '../session/faults.ts';
 import { useIsUntouched } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
-import { useVeil } from '../stores/guide.ts';
+import { useGuide } from '../stores/guide.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 
 const FaultChips = late(async () => (await import('./fault-chips.tsx')).FaultChips);
@@ -12,7 +12,8 @@ const RemovedParts = late(async () => (await import('../builder/removed-parts.ts
 export function ActiveFaults(): ReactNode {
   const isIntact = useWorld('faults').faults.size === 0;
   const isUntouched = useIsUntouched();
-  const isVeiled = useVeil() === 'exercise';
+  // A mystery hides only its own fault, so the student's other faults keep their chips.
+  const isVeiled = useGuide((guide) => guide.veil === 'exercise');
   useEffect(() => {
     useHasChips.setState(!isVeiled, true);
     return () => useHasChips.setState(false, true);

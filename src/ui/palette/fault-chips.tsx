@@ -11,6 +11,7 @@ import { faultKind } from '../selectors/fault-kinds.ts';
 import { messageOf, tell } from '../session/messages.ts';
 import { useTrace, useView } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
+import { useGuide } from '../stores/guide.ts';
 import { useLayout } from '../widgets/panes/frame-store.ts';
 import { HEAL_ALL } from './palette-commands.ts';
 import css from './palette.module.css';
@@ -19,7 +20,9 @@ import css from './palette.module.css';
 const MAX_SHOWN = { usual: 2, narrow: 1 };
 
 export function FaultChips({ putBacks }: { readonly putBacks: readonly Command[] }): ReactNode {
-  const faults = [...useWorld('faults').faults.values()];
+  const all = [...useWorld('faults').faults.values()];
+  const hasMystery = useGuide((guide) => guide.hasMystery === true);
+  const faults = all.filter(({ mystery }) => !hasMystery || mystery === undefined);
   const hasBrowser = useView((view) => view.browser === true);
   const isNarrow = useLayout() === 'present' && hasBrowser;
   const count = faults.length + putBacks.length;
@@ -44,7 +47,7 @@ export function FaultChips({ putBacks }: { readonly putBacks: readonly Command[]
           <span>{count} faults</span>
         </CommandMenu>
       )}
-      {faults.length > 1 && <CommandButton command={HEAL_ALL} className={css.pill} />}
+      {faults.length > 1 && !hasMystery && <CommandButton command={HEAL_ALL} className={css.pill} />}
     </section>
   );
 }

@@ -2,13 +2,13 @@ import { useState, type ReactNode } from 'react';
 import { addressesOf, visitOf, type Address } from '../selectors/addresses.ts';
 import { instant, span } from '../../observe/selectors/time-text.ts';
 import { useRun, useRunState } from '../session/use-run.ts';
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import { useSlowTick } from '../session/use-world.ts';
 import css from '../widgets/panes/dock.module.css';
 import { Visitors } from './visitors.tsx';
 
 const SHOWN = 30;
-const MARKS = { served: '', slow: css.slow, failed: css.lost };
+const MARKS = { served: '', slow: css.slow, rejected: css.lost, failed: css.lost };
 
 /** People on the internet open addresses of the cluster. Answers are untrusted, so they are shown as plain text. */
 export function Internet(): ReactNode {
@@ -31,7 +31,7 @@ export function Internet(): ReactNode {
         <article key={`${answer.at} ${answer.cause ?? ''}`} className={css.answer}>
           <button
             type="button"
-            className={`${css.request} ${MARKS[outcomeOf(answer)]}`}
+            className={`${css.request} ${MARKS[resultOf(answer)]}`}
             title="Show its path through the cluster"
             onClick={() => select({ kind: 'request', id: answer.cause ?? '' })}
           >
@@ -39,7 +39,7 @@ export function Internet(): ReactNode {
             <b>{answer.error ?? answer.status ?? 'connected'}</b>{' '}
             <span className={css.mono}>
               in {span(answer.took)}
-              {outcomeOf(answer) === 'slow' && ', slow'}
+              {resultOf(answer) === 'slow' && ', slow'}
               {answer.retries && `, ${answer.retries.count + 1} attempts`}
             </span>
           </button>

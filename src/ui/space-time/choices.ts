@@ -1,4 +1,4 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import type { History } from '../../observe/model/history.ts';
 import type { DiagramOf } from '../../observe/model/target.ts';
 import { shorten } from '../../observe/selectors/log-rows.ts';
@@ -28,7 +28,7 @@ export function choicesOf({ proposals, elections, answers, pageLoads }: History)
     })),
     ...[...newest(answers.items), ...newest(pageLoads.items).map(asVisit)].map((visit): Choice => ({
       of: { kind: 'visit', cause: visit.cause ?? '' },
-      text: `${instant(visit.at)} ${{ served: 'request', slow: 'slow request', failed: 'failed request' }[outcomeOf(visit)]} to ${visit.url}${visit.load ? ' from your browser' : ''}`,
+      text: `${instant(visit.at)} ${{ served: 'request', slow: 'slow request', rejected: 'rejected request', failed: 'failed request' }[resultOf(visit)]} to ${visit.url}${visit.load ? ' from your browser' : ''}`,
     })),
   ];
 }

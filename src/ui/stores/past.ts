@@ -108,6 +108,7 @@ export function historyAt(history: History, at: Micros): History {
     lookups: cut(history.lookups, at),
     fileFailures: cut(history.fileFailures, at),
     firewallEdits: cut(history.firewallEdits, at),
+    networkEdits: cut(history.networkEdits, at),
     requests: cut(history.requests, at),
     refusals: cut(history.refusals, at),
     admissions: cut(history.admissions, at),

@@ -1,0 +1,133 @@
+// What the status line, Why? and the opening's answer claim about requests. The cases take turns on one cluster.
+import { afterEach, beforeAll, expect, it } from 'vitest';
+import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import { must } from '../../lib/assert.ts';
+import { recentCounts } from '../../observe/selectors/load.ts';
+import { SECOND } from '../../sim/env.ts';
+import { outcomeOfFaults } from '../faults/outcome.ts';
+import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
+import { asked, podsOfApp } from '../questions/asked.testing.ts';
+import { suspectsText } from './suspects.ts';
+
+const SITE = 'http://10.0.0.21:30080/';
+const REASSURING = /succeeding|All is well/;
+let run: Watched;
+
+const wait = (seconds: number) => run.cluster.runFor(seconds * SECOND);
+const podOn = (node: string) => must(podsOfApp(run, 'site').find(({ spec }) => spec?.nodeName === node));
+const why = () => asked(run, must(run.headline.subject));
+
+async function fault(command: string, seconds: number): Promise<void> {
+  run.cluster.fault(command);
+  await wait(seconds);
+}
+
+/** The status line of each of the next seconds. */
+async function readings(seconds: number): Promise<string> {
+  const texts: string[] = [];
+  while (texts.push(run.text) < seconds) await wait(1);
+  return texts.join('\n');
+}
+
+const configure = (node: string, directive: string) =>
+  run.type(
+    `kubectl exec ${podOn(node).metadata?.name} -- sh -c 'echo "server { listen 80; ${directive}; }" > /etc/nginx/conf.d/default.conf; nginx -s reload'`,
+  );
+
+beforeAll(async () => {
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+  await run.apply(workload('Deployment', 'site', podSpec({}), { replicas: 2 }));
+  await run.type(
+    'kubectl create service nodeport site --tcp=80 --node-port=30080',
+    'kubectl apply -f ingress-nginx-cloud.yaml',
+    'sleep 50',
+  );
+});
+
+afterEach(async () => {
+  await run.type('visit stop all');
+  await fault('heal all', 16);
+});
+
+it('says that visitors get 404 from an Ingress path without a rewrite', async () => {
+  const url = 'http://203.0.113.100/blog';
+  await run.type("kubectl create ingress blog --class=nginx --rule='/blog*=site:80'", 'sleep 5');
+  await run.type(`visit ${url} every 1s`, 'sleep 11');
+  expect(await readings(5)).not.toMatch(REASSURING);
+  expect(run.text).toMatch(/^Requests are failing with 404\..* The last 10 requests got 404\.$/);
+  expect(why()).toMatchObject({ bad: true, effect: { kind: 'visits', url, rejected: true } });
+  expect(why().details?.join()).toContain('open() "/usr/share/nginx/html/blog" failed');
+  expect(recentCounts(run.model.world, url)).toMatchObject({ served: 0, failed: 0 });
+  await run.type('kubectl delete ingress blog');
+});
+
+it.each([
+  ['sysctl -w net.ipv4.ip_forward=0', 'sysctl -w net.ipv4.ip_forward=1'],
+  ['iptables -I FORWARD -j DROP', 'iptables -D FORWARD -j DROP'],
+  ['ip route add POD/32 via 10.0.0.99', 'ip route del POD/32'],
+  ['iptables -t nat -F KUBE-NODEPORTS', 'pkill kube-proxy'],
+])('traces failed requests to `%s` over ssh', async (...lines) => {
+  const [change = '', repair = ''] = lines.map(
+    (line) => `ssh worker-1 ${line.replace('POD', must(podOn('worker-2').status?.podIP))}`,
+  );
+  await run.type(`visit ${SITE} every 500ms timeout 2s`, 'sleep 2', change, 'ssh worker-2 sysctl -w vm.swappiness=1');
+  const { origin } = await run.until(/^Requests are getting no response/);
+  expect([origin?.command, why().origin?.command]).toEqual([change, change]);
+  await run.cluster.type(repair);
+  await run.type('visit stop all');
+  await run.until(/^All is well/, 120);
+});
+
+it('stops saying that requests are failing as soon as their fault is healed', async () => {
+  await run.type(`visit ${SITE} every 1s timeout 3s`);
+  for (const command of ['http-error 503 100% svc/site', 'partition svc/site', 'pause worker-1']) {
+    await fault(command, 14);
+    expect(run.text).toMatch(/are (failing|getting no response)/);
+    await fault('heal all', 0.01);
+    expect(await readings(12)).not.toMatch(/are (failing|getting no response)/);
+  }
+});
+
+it('tells the failures of two faults apart', async () => {
+  await run.type(`visit ${SITE} every 500ms timeout 1s`);
+  await fault(`http-error 500 100% pod/${podOn('worker-1').metadata?.name}`, 1);
+  await fault('partition worker-1 | worker-2', 13);
+  const recent = run.model.history.answers.items.slice(-20);
+  const errors = recent.filter(({ status }) => status === 500).length;
+  const others = run.headline.origin?.command.startsWith('http-error') ? 20 - errors : errors;
+  expect(run.text).toContain(`The last 20 requests failed, ${others} of them for another reason.`);
+});
+
+it('explains the opening with the fault that harmed the requests, not with an earlier one', async () => {
+  const outcome = () => must(outcomeOfFaults({ ...run.model, now: run.cluster.now, epoch: DEFAULT_EPOCH, fresh: 0 }));
+  run.model.history.faults.items.length = 0;
+  await run.type(`visit ${SITE} every 1s timeout 1s`);
+  await fault('pause cp-1', 12);
+  await fault('heal all', 20);
+  expect(outcome().answer).toBe('The visitors didn’t notice: no request failed.');
+  await fault('partition worker-2', 10);
+  await fault('heal all', 20);
+  expect(outcome().answer).toMatch(/^The visitors noticed for \d+ seconds: \d+ requests failed\.$/);
+  expect(outcome().explanation).toMatch(/^The cause was partition worker-2 \(at [\d:]+\)\.$/);
+  await run.type('visit http://10.0.0.21:30099/');
+  expect(outcome().answer).toContain('Another 1 request failed, which no record ties to a fault.');
+});
+
+it('reports redirects and mixed statuses as they were seen, and offers a change that spoils only some requests', async () => {
+  await run.type(`visit ${SITE} every 500ms`);
+  await configure('worker-1', 'return 301 /new');
+  await wait(11);
+  expect(run.text).toMatch(/ \d+ of the last 20 requests got a redirect \(301\), which visitors don't follow\.$/);
+  await configure('worker-1', 'return 403');
+  await wait(30);
+  expect(await readings(5)).not.toMatch(REASSURING);
+  expect(run.text).toMatch(/ \d+ of the last 20 requests got 403\.$/);
+  expect(why().suspects?.[0]?.command).toContain('return 403');
+  await configure('worker-2', 'return 404');
+  await wait(11);
+  expect(run.text).toContain('The last 20 requests got 403 or 404.');
+  await configure('worker-2', 'return 500');
+  await wait(11);
+  expect(run.text).toMatch(/requests failed\. \d+ of the last 20 requests got 403\.$/);
+  expect(suspectsText([])).not.toMatch(/nothing .* links/);
+});
