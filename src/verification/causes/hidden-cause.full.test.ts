@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { hideCause } from './hidden-cause.ts';
+import { runSequence } from './sequences.ts';
 
 // `npm run causes` runs all kinds.
 it.each([9, 10, 26, 29])(
@@ -13,4 +14,10 @@ it.each([9, 10, 26, 29])(
 
 it('keeps naming a liveness probe while a rule still leads to the container that it killed', async () => {
   expect(await hideCause(1039)).toMatchObject({ kind: 'liveness', isNamed: true, blamed: [] });
+});
+
+it('names only faults whose removal changes the requests, when two are active at once', async () => {
+  const { falseClaims, unnamed, harmed, traced } = await runSequence(7);
+  expect({ falseClaims, unnamed, traced }).toEqual({ falseClaims: [], unnamed: [], traced: harmed });
+  expect(harmed).toBeGreaterThan(10);
 });

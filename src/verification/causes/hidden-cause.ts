@@ -131,13 +131,13 @@ function read(moment: Moment, { typed, hidden, harmless }: Script, hasEffect: bo
   };
 }
 
-async function sceneOf(seed: number) {
+export async function sceneOf(seed: number, lines = SCENE, workers = 3) {
   const observer = new RunObserver();
-  const topology = { controlPlanes: 1, workers: 3 };
+  const topology = { controlPlanes: 1, workers };
   const cluster = new Cluster({ seed, topology, onTrace: (events) => events.forEach((event) => observer.see(event)) });
   await cluster.boot();
   await cluster.type('kubectl rollout status deployment/coredns -n kube-system');
-  for (const line of SCENE) await cluster.type(line);
+  for (const line of lines) await cluster.type(line);
   await cluster.runFor(5 * SECOND);
   return { world: observer.world, history: observer.history, cluster };
 }

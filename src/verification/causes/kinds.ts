@@ -131,3 +131,65 @@ export const HARMLESS_FAULTS: readonly string[] = [
   'fault clock-skew worker-2 +2s',
   'fault pause worker-3/kube-proxy',
 ];
+
+/** Sequences of faults add a second application. Its visitors enter at worker-3, and it has a Pod there and one on worker-4. */
+export const BLOG_SCENE: readonly string[] = [
+  ...[3, 4].map((worker) =>
+    create('v1', 'Pod', `blog-${worker}`, {
+      nodeName: `worker-${worker}`,
+      containers: [{ name: 'nginx', image: 'nginx' }],
+    }),
+  ),
+  'kubectl label pod blog-3 blog-4 app=blog',
+  'kubectl create service nodeport blog --tcp=80 --node-port=30090',
+  'kubectl wait pod -l app=blog --for=condition=Ready --timeout=90s; sleep 3',
+  'visit http://10.0.0.23:30090/ every 1s',
+];
+
+export const FRONT_FAULTS: readonly string[] = [
+  ...Object.values(POD_FAULT_KINDS).map(({ lines: [line = ''] }) => line.replace('fault ', '')),
+  'latency 700ms svc/web',
+  'http-error 429 100% svc/front',
+  'kill deploy/web',
+  'power-off worker-2',
+  'pause worker-2',
+  'partition worker-1 | worker-2',
+  'one-way worker-2',
+  'latency 400ms worker-2',
+  'loss 60% worker-1',
+];
+
+/** Some of an address's requests still succeed. */
+export const PARTIAL_FAULTS: readonly string[] = [
+  'pause pod/blog-4',
+  'partition pod/blog-3',
+  'latency 900ms pod/blog-4',
+  'http-error 500 40% svc/blog',
+  'loss 30% svc/blog',
+  'kill pod/blog-3',
+  'power-off worker-4',
+  'pause worker-4',
+  'partition worker-3 | worker-4',
+  'latency 400ms worker-4',
+  'loss 30% worker-4',
+];
+
+export const BLOG_FAULTS: readonly string[] = [
+  ...PARTIAL_FAULTS,
+  'partition svc/blog',
+  'pause worker-3',
+  'latency 2s svc/blog',
+];
+
+/** They harm no request, although some of them do harm the cluster. */
+export const BYSTANDER_FAULTS: readonly string[] = [
+  ...[...HARMLESS_FAULTS, ...HARMLESS_POD_FAULTS]
+    .map((line) => line.replace('fault ', ''))
+    .filter((command) => !command.startsWith('loss')),
+  'latency 20ms worker-4',
+  'partition cp-1',
+  'pause cp-1/etcd',
+  'kill cp-1/kube-apiserver',
+  'pause worker-4/kubelet',
+  'partition worker-2 | worker-4',
+];
