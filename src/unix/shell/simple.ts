@@ -36,6 +36,8 @@ export async function runSimple(
   const body = shell.functions.get(word);
   if (body !== undefined) return withVariables(shell, assigned, () => shell.callFunction(body, argv.slice(1), streams));
   const builtin = Object.hasOwn(BUILTINS, word) ? BUILTINS[word] : undefined;
+  if (builtin !== undefined && word === 'exec')
+    return withVariables(shell, assigned, () => runBuiltin(shell, builtin, argv.slice(1), streams));
   if (builtin !== undefined) {
     if (FILE_BUILTINS.has(word)) await shell.task.refreshProc(argv);
     const before = [...assigned.keys()].map((name) => [name, shell.variables.get(name)] as const);

@@ -155,6 +155,11 @@ function jobOf(config: Config, interval: Micros, timeout: Micros): Job {
 }
 
 function checkedRule(config: Config): RelabelRule {
+  const sources = config['source_labels'] ?? [];
+  if (!Array.isArray(sources)) {
+    const found = typeof sources === 'object' ? '!!map' : `!!str \`${String(sources)}\``;
+    throw new ConfigurationError(`yaml: unmarshal errors: cannot unmarshal ${found} into model.LabelNames`);
+  }
   try {
     return relabelRule(config);
   } catch (error) {
