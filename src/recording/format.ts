@@ -1,11 +1,18 @@
-import { parseInput } from '../cli/terminal/messages.ts';
+import { isObject } from '../lib/json.ts';
 import type { Input, Timeline } from '../sim/session.ts';
 
 /** The input is a change that Why? has tested, which Try it adds to a branch. */
 export function isTestedChange(input: Input): boolean {
   if (input.kind !== 'text' || input.process !== 'laptop/terminal') return false;
   // Every autosave asks this of every input, and some inputs are whole files.
-  return input.text.includes('"edits"') && parseInput(input.text)?.kind === 'edits';
+  if (!input.text.includes('"edits"')) return false;
+  try {
+    const message: unknown = JSON.parse(input.text);
+    return isObject(message) && message['kind'] === 'edits';
+  } catch {
+    // The terminal ignores such a text in every release.
+    return false;
+  }
 }
 
 /**
