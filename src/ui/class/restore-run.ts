@@ -20,6 +20,8 @@ export async function restoreRun(page: Page, { recording: held, clock }: HeldSta
   const run = await page.open(optionsOfRecording(recording, page.hasGateway), {
     files: saved?.files ?? new Map(),
     drafts: saved?.drafts ?? new Map(),
+    title: own?.title,
+    origin: saved?.origin,
     isOwn: saved?.isOwn ?? false,
     isPaused: !clock.running,
     note: 'The class has resumed where you left off.',

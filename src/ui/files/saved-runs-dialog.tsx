@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
 import { useAutosave } from '../session/autosave.ts';
+import { RECENT_RUNS } from '../session/disposable-runs.ts';
 import { openRecording } from '../session/open-recording.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { SavedRun } from '../session/saved-run.ts';
-import { MAX_SAVED_RUNS, retireRun, unsaved } from '../session/saved-runs.ts';
+import { retireRun, unsaved } from '../session/saved-runs.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import css from '../widgets/keeping.module.css';
@@ -15,9 +16,13 @@ import { ownFiles, RunDownloads, RunSummary, useSavedRuns } from '../saved-work/
 import { writeFiles } from './user-files.ts';
 
 /** Replays a saved run. The editor has its files at once. */
-export function continueRun(page: Page, { id, savedAt, isOwn, recording, files, drafts }: SavedRun): void {
-  const earlier = { files, drafts, isOwn, saved: { id, savedAt } };
-  if (typeof recording !== 'string') return void openRecording(page, recording, earlier);
+export function continueRun(page: Page, { id, savedAt, isOwn, origin, recording, files, drafts }: SavedRun): void {
+  const earlier = { files, drafts, isOwn, origin, saved: { id, savedAt } };
+  if (typeof recording !== 'string') {
+    void openRecording(page, recording, earlier);
+    if (recording.view?.['browser'] === true) page.state.getState().run?.view.getState().set({ browser: true });
+    return;
+  }
   const note = `The run can't be replayed, but its files were copied to this new cluster. ${recording}`;
   void page.open(optionsOf(1, {}, page.hasGateway), { ...earlier, note });
 }
@@ -30,8 +35,8 @@ export function SavedRunsDialog(): ReactNode {
   return (
     <Modal title="Saved runs">
       <p>
-        This browser keeps the last {MAX_SAVED_RUNS} runs that you worked on.{' '}
-        {isAtRisk && <span> It may delete them. {DELETION} Download any runs you need.</span>}
+        This browser keeps your last {RECENT_RUNS} runs, and all older ones that hold your files, edits, branches or a
+        title. {isAtRisk && <span> It may delete them. {DELETION} Download any runs you need.</span>}
       </p>
       {runs?.length === 0 && <p>There are no saved runs.</p>}
       <ul className={css.list}>

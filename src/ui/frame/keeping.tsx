@@ -152,7 +152,7 @@ function ContinueCard(): ReactNode {
 }
 
 function StorageCard(): ReactNode {
-  const { work } = useRun();
+  const { work, view } = useRun();
   const branches = useBranches().state;
   const problem = useAutosave((state) => state.problem);
   const isDismissed = useAutosave((state) => state.dismissed === state.problem);
@@ -173,6 +173,9 @@ function StorageCard(): ReactNode {
         </button>
         <button type="button" className={app.button} onClick={() => downloadFiles(work.state.getState())}>
           Download the files
+        </button>
+        <button type="button" className={app.button} onClick={() => view.getState().set({ dialog: 'saved' })}>
+          Saved runs
         </button>
         <button type="button" className={app.button} onClick={() => useAutosave.setState({ dismissed: problem })}>
           Close
@@ -214,7 +217,7 @@ function HangCard(): ReactNode {
   const undo = (): void => {
     if (before === undefined) return;
     const note = 'Your run has resumed without its last input.';
-    const earlier = { ...work.state.getState(), isOwn: work.isOwn, note };
+    const earlier = { ...work.state.getState(), isOwn: work.isOwn, origin: work.origin, note };
     const recording = recordingOfAll(branches.state.getState(), before.recording) ?? before.recording;
     void page.open(optionsOfRecording(recording, page.hasGateway), earlier);
   };

@@ -1,7 +1,7 @@
 // The user's saved work as files. The class's bar uses this too, so it needs no open run.
 import { zipSync } from 'fflate';
 import { useEffect, useState, type ReactNode } from 'react';
-import { parseInput } from '../../cli/terminal/messages.ts';
+import { parseInput, SETUP_SESSION } from '../../cli/terminal/messages.ts';
 import { textToBytes } from '../../lib/byte-text.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { isToolState, visibleFiles, type Files } from '../session/laptop-files.ts';
@@ -36,6 +36,17 @@ export function useSavedRuns(): SavedRuns {
 }
 
 export function RunSummary({ saved }: { readonly saved: SavedRun }): ReactNode {
+  const { recording, origin } = saved;
+  const title = (typeof recording === 'string' ? undefined : recording.title) ?? origin?.title;
+  return (
+    <span>
+      {title !== undefined && <b translate="no">{`${title} · `}</b>}
+      <RunFacts saved={saved} />
+    </span>
+  );
+}
+
+function RunFacts({ saved }: { readonly saved: SavedRun }): ReactNode {
   const { savedAt, recording } = saved;
   const time = timeOf(savedAt);
   const { size } = ownFiles(saved);
@@ -43,7 +54,7 @@ export function RunSummary({ saved }: { readonly saved: SavedRun }): ReactNode {
   if (typeof recording === 'string') return <span>{`${time} · ${files} · the run cannot be replayed`}</span>;
   const typed = (text: string): string | undefined => {
     const input = parseInput(text);
-    return input?.kind === 'line' ? input.text : undefined;
+    return input?.kind === 'line' && input.session < SETUP_SESSION ? input.text : undefined;
   };
   const last = recording.inputs.findLast((input) => input.kind === 'text' && typed(input.text));
   const command = last?.kind === 'text' ? typed(last.text)?.slice(0, 60) : undefined;

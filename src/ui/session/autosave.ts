@@ -17,6 +17,8 @@ const WHILE_RUNNING = 5_000;
 /** The key of this tab's last autosave in sessionStorage, which outlasts a reload. */
 const OWN_RUN = storageName('kubarium.run');
 
+const FULL = "The browser's storage is full. You can make room by deleting saved runs.";
+
 export interface AutosaveState {
   /** The run that the page offers to continue. */
   readonly offer?: SavedRun | undefined;
@@ -81,6 +83,15 @@ async function findOffer(): Promise<void> {
   if (last?.isClosed === false && last.id !== useAutosave.getState().id) useAutosave.setState({ offer: last });
 }
 
+/** A lab's link always opens its start, and offers the work that the student has done on it since. */
+export async function offerLabRun(page: Page, labStart: string): Promise<void> {
+  const { opened } = page.state.getState();
+  // A storage that cannot be read has no run to offer.
+  const runs = (await listSavedRuns().catch(() => [])).filter(({ origin }) => origin?.labStart === labStart);
+  const offer = runs.find(({ id }) => id === ownRun()) ?? runs[0];
+  if (offer !== undefined && page.state.getState().opened === opened) useAutosave.setState({ offer });
+}
+
 /** The run stays in the list of saved runs. */
 export function declineOffer(): void {
   const { offer } = useAutosave.getState();
@@ -97,6 +108,14 @@ function ownRun(id?: string): string | undefined {
     // Without this storage, the tab offers the newest run.
     return undefined;
   }
+}
+
+function withTitleAndView({ title: _title, ...recording }: Recording, title: string, showsBrowser: boolean): Recording {
+  return {
+    ...recording,
+    ...(title !== '' && { title }),
+    ...(showsBrowser && { view: { ...recording.view, browser: true } }),
+  };
 }
 
 /** Saves an opened run with all its branches. The files are those of the shown branch. */
@@ -165,7 +184,8 @@ class Saver {
     const { list } = this.#branches;
     const state = this.#shown.work.state.getState();
     const recording = recordingOfAll(this.#branches);
-    const present = [state, list, recording?.until];
+    const { browser } = this.run.view.getState();
+    const present = [state, list, recording?.until, browser];
     const isWorthSaving = state.actions > 0 || this.#shown !== this.run || this.#isStored;
     if (!isWorthSaving || present.every((part, i) => part === this.#saved?.[i])) return;
     this.#saved = present;
@@ -175,7 +195,8 @@ class Saver {
       savedAt: Date.now(),
       isClosed: this.#isClosed,
       isOwn: this.run.work.isOwn,
-      recording,
+      origin: this.run.work.origin,
+      recording: recording && withTitleAndView(recording, state.title.trim(), browser === true),
       files: [...state.files],
       drafts: [...state.drafts],
     };
@@ -188,7 +209,7 @@ class Saver {
       if (stored.isClosed) unsaved.set(stored.id, stored);
       const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
       useAutosave.setState({
-        problem: isFull ? "The browser's storage is full." : `Browser storage is blocked: ${messageOf(error)}`,
+        problem: isFull ? FULL : `Browser storage is blocked: ${messageOf(error)}`,
       });
     } finally {
       this.#writing--;

@@ -3,6 +3,7 @@ import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';
 import type { Files } from './laptop-files.ts';
 import { messageOf } from './messages.ts';
+import type { RunOrigin } from './work.ts';
 
 export const AUTOSAVE_FORMAT = 'kubarium-autosave/1';
 
@@ -16,13 +17,14 @@ export interface StoredRun {
   readonly isClosed: boolean;
   /** The run began in this browser. False or missing: it may come from a link or a file. */
   readonly isOwn: boolean;
+  readonly origin?: RunOrigin | undefined;
   readonly recording: Recording | undefined;
   /** Pairs of path and text. */
   readonly files: readonly (readonly [string, string])[];
   readonly drafts: readonly (readonly [string, string])[];
 }
 
-export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed' | 'isOwn'> {
+export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed' | 'isOwn' | 'origin'> {
   /** A text says why the run cannot be replayed. Its files are still there. */
   readonly recording: Recording | string;
   readonly files: Files;
@@ -32,17 +34,23 @@ export interface SavedRun extends Pick<StoredRun, 'id' | 'savedAt' | 'isClosed' 
 /** Undefined: the value has another format, perhaps that of a newer version. */
 export function parseSavedRun(value: unknown): SavedRun | undefined {
   if (!isObject(value) || value['format'] !== AUTOSAVE_FORMAT) return undefined;
-  const { id, savedAt, isClosed, isOwn, recording, files, drafts } = value;
+  const { id, savedAt, isClosed, isOwn, origin, recording, files, drafts } = value;
   if (typeof id !== 'string' || typeof savedAt !== 'number') return undefined;
   return {
     id,
     savedAt,
     isClosed: isClosed === true,
     isOwn: isOwn === true,
+    origin: originOf(origin),
     recording: recordingOf(recording),
     files: filesOf(files),
     drafts: filesOf(drafts),
   };
+}
+
+function originOf(value: unknown): RunOrigin | undefined {
+  const { title, labStart } = isObject(value) ? value : {};
+  return typeof title === 'string' ? { title, ...(typeof labStart === 'string' && { labStart }) } : undefined;
 }
 
 function recordingOf(value: unknown): Recording | string {

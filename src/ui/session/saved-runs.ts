@@ -1,10 +1,8 @@
 import { create } from 'zustand';
 import { isObject } from '../../lib/json.ts';
-import { BY_TIME, readStoredRuns, RUNS, withDatabase } from './run-database.ts';
+import { disposableRuns } from './disposable-runs.ts';
+import { readStoredRuns, RUNS, withDatabase } from './run-database.ts';
 import { parseSavedRun, type SavedRun, type StoredRun } from './saved-run.ts';
-
-/** Older autosaves are deleted. */
-export const MAX_SAVED_RUNS = 10;
 
 /** Replaced runs that the storage has refused. They last as long as the page. */
 export const unsaved = new Map<string, StoredRun>();
@@ -28,11 +26,9 @@ export function storeRun(run: StoredRun): Promise<void> {
   }).then(countWrite);
 }
 
-export function deleteOldRuns(): Promise<void> {
-  return withDatabase(async (database) => {
-    const ids = await database.getAllKeysFromIndex(RUNS, BY_TIME);
-    for (const id of ids.slice(0, -MAX_SAVED_RUNS)) await database.delete(RUNS, id);
-  });
+/** Autosaves in a newer version's format aren't listed, so they stay. */
+export async function deleteOldRuns(): Promise<void> {
+  for (const run of disposableRuns(await listSavedRuns())) await retireRun(run, 'delete');
 }
 
 /** Closes or deletes an autosave, unless another tab has written it since the page read it. */

@@ -11,10 +11,20 @@ import type { Report } from './hub.ts';
 import { inputs } from './inputs.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
 
+/** The lesson or lab start in which a run began. */
+export interface RunOrigin {
+  readonly title: string;
+  /** The `lessonHash` of a lab start, by which its link finds the run again. */
+  readonly labStart?: string;
+}
+
 /** Work that a new run takes over. */
 export interface EarlierWork {
   readonly files: Files;
   readonly drafts: Files;
+  /** Default: the recording's. */
+  readonly title?: string | undefined;
+  readonly origin?: RunOrigin | undefined;
   /** The autosave that the run continues. */
   readonly saved?: { readonly id: string; readonly savedAt: number };
   /** The user began the earlier run in this browser. */
@@ -30,6 +40,8 @@ export interface WorkState {
   readonly files: Files;
   /** Texts in the editor that the user has not saved. */
   readonly drafts: Files;
+  /** The title in Share. It may be empty. */
+  readonly title: string;
   /** Counts the user's actions in this run. Zero: the run is not worth saving. */
   readonly actions: number;
 }
@@ -59,6 +71,7 @@ export class Work {
   builderStart: Micros | undefined;
   /** A command has replaced a file whose draft now has another name. */
   onDraftAside: ((path: string, aside: string) => void) | undefined;
+  origin: RunOrigin | undefined;
   readonly #story: (() => Story) | undefined;
   #replayed: Recording | undefined;
   /** The earlier files stay in view until the laptop has them. */
@@ -77,10 +90,12 @@ export class Work {
     this.#replayed = replayed;
     this.builderStart = builderStartOf(replayed);
     this.earlier = earlier;
+    this.origin = earlier?.origin;
     this.isOwn = earlier?.isOwn ?? replayed === undefined;
     this.#isRestoring = earlier !== undefined;
     const none: Files = new Map();
-    this.state = createStore(() => ({ files: earlier?.files ?? none, drafts: earlier?.drafts ?? none, actions: 0 }));
+    const { files = none, drafts = none, title = replayed?.title ?? '' } = earlier ?? {};
+    this.state = createStore(() => ({ files, drafts, title, actions: 0 }));
   }
 
   /** `start`: the hub's recording of the run at its start. */
@@ -106,7 +121,7 @@ export class Work {
       this.#inputs.push(input);
       const isSetUp = input.kind === 'text' && this.#setUp.delete(input.text);
       if (isSetUp) this.setUpUntil = input.at;
-      if (this.#replayed === undefined && !isSetUp && isAction(input)) this.#count();
+      if (this.#replayed === undefined && !isSetUp && input.at >= this.setUpUntil && isAction(input)) this.#count();
       if (this.#replayed === undefined) this.#noteSave(input);
     }
     if (files === undefined) return;
@@ -169,9 +184,15 @@ export class Work {
     if (aside !== undefined) this.onDraftAside?.(path, aside);
   }
 
+  setTitle(title: string): void {
+    this.state.setState({ title });
+    this.#count();
+  }
+
   /** The run has booted, or its replay has ended. Returns the earlier files that its laptop lacks. */
   handOver(verdict?: ReplayMatch['kind']): Files {
     const isExact = verdict === 'exact';
+    const wasReplayed = this.#replayed !== undefined;
     this.#replayed = undefined;
     this.#isRestoring = false;
     this.hasSameStory = isExact || verdict === 'same';
@@ -179,7 +200,7 @@ export class Work {
     const { files } = this.earlier;
     const lacking = isExact ? [] : [...visibleFiles(files)].filter(([path, text]) => this.#disk.get(path) !== text);
     this.state.setState({ files: new Map([...this.#disk, ...lacking]) });
-    this.#count();
+    if (wasReplayed || files.size + this.earlier.drafts.size > 0) this.#count();
     return new Map(lacking);
   }
 

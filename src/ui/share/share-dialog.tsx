@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { MAX_TITLE_LENGTH, parseRecording } from '../../recording/recording.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import type { Recording } from '../../sim/session.ts';
@@ -25,7 +26,7 @@ const MAIN = `${app.button} ${app.main}`;
 export function ShareDialog(): ReactNode {
   const page = usePage();
   const run = useRun();
-  const [title, setTitle] = useState(run.options.recording?.title ?? '');
+  const title = useStore(run.work.state, (state) => state.title);
   const [offer, setOffer] = useState<ReturnType<typeof offerLink>>();
   const withRecording = (action: (recording: Recording) => void): void => {
     try {
@@ -48,7 +49,7 @@ export function ShareDialog(): ReactNode {
             maxLength={MAX_TITLE_LENGTH}
             placeholder="A worker loses power"
             onChange={(event) => {
-              setTitle(event.target.value);
+              run.work.setTitle(event.target.value);
               setOffer(undefined);
             }}
           />

@@ -53,7 +53,7 @@ import { anchorOf } from '../../lib/markdown.ts';
 import { PAGES, SECTIONS } from '../../ui/help/pages.ts';
 import * as clone from '../../ui/session/clone.ts';
 import * as download from '../../ui/session/download.ts';
-import { MAX_SAVED_RUNS } from '../../ui/session/saved-runs.ts';
+import { RECENT_RUNS } from '../../ui/session/disposable-runs.ts';
 import { MAX_SKIP } from '../../ui/session/skip.ts';
 import { MAX_RECORDING_MB } from '../../ui/share/open-shared.ts';
 import { MAX_LINK_BYTES } from '../../ui/share/run-link.ts';
@@ -122,7 +122,7 @@ const LIMITS = [
     `Share makes links of up to ${count(MAX_LINK_LENGTH)} characters; the page opens up to ${MAX_LINK_BYTES / 1e6} MB before compression`,
   ],
   ["A recording's story", `the first ${count(MAX_STORY_ENTRIES)} commands and notices`],
-  ['Autosaves', `the last ${MAX_SAVED_RUNS} runs`],
+  ['Autosaves', `the last ${RECENT_RUNS} runs, and all that hold your own work`],
   ['Skip the wait', `${MAX_SKIP / MINUTE} simulated minutes at a time`],
   ['Follow my command', `the last ${MAX_COMMANDS} commands`],
   ['Apps view', `${MAX_COLUMNS} machine columns`],

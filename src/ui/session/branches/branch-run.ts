@@ -43,8 +43,9 @@ export function forkRun(parent: Run, recording: Recording, at: Micros): BranchRu
 }
 
 function runLike(relative: Run, recording: Recording, model?: Model): Run {
-  const { files, drafts } = relative.work.state.getState();
-  const earlier = { files, drafts, isOwn: relative.work.isOwn };
+  const { state, isOwn, origin } = relative.work;
+  const { files, drafts, title } = state.getState();
+  const earlier = { files, drafts, title, isOwn, origin };
   const run = createRun({ ...relative.options, recording }, undefined, earlier, { view: relative.view, model });
   run.terminals.typed = relative.terminals.typed;
   run.state.setState({ replaying: false });

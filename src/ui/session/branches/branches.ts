@@ -267,8 +267,9 @@ export class Branches {
       toast: undefined,
     });
     if (note !== undefined) run.view.getState().say(note);
-    // Unsaved texts belong to the editor, and not to a branch.
-    run.work.state.setState({ drafts: this.#run.work.state.getState().drafts });
+    // Unsaved texts and the title don't belong to a branch.
+    const { drafts, title } = this.#run.work.state.getState();
+    run.work.state.setState({ drafts, title });
     this.#before = undefined;
     this.#successors.delete(run);
     const others = list.filter((one) => one !== replaced);
