@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { isObject } from '../../lib/json.ts';
 import { download, saveRun, timeOf } from '../base/save-file.ts';
-import { readDraft } from '../lessons/draft.ts';
+import { earlierDrafts, readDraft } from '../lessons/draft.ts';
 import { progressText, useProgress } from '../saved-work/progress.ts';
 import { readStoredRuns } from '../session/run-database.ts';
 import css from './class.module.css';
@@ -53,8 +53,8 @@ interface WorkListProps {
 
 export function WorkList({ runs, hasEnded, otherwise }: WorkListProps): ReactNode {
   const lessons = useProgress((progress) => progress.lessons);
-  const draft = readDraft();
-  if (runs.length + lessons.length === 0 && draft === undefined) return otherwise;
+  const drafts = [...new Set([readDraft(), ...earlierDrafts()])].filter((draft) => draft !== undefined);
+  if (runs.length + lessons.length + drafts.length === 0) return otherwise;
   return (
     <section className={css.work} aria-label="Your work">
       <h2 aria-live="polite">{hasEnded ? 'Has the class ended? Download your work' : 'Download your work'}</h2>
@@ -71,11 +71,14 @@ export function WorkList({ runs, hasEnded, otherwise }: WorkListProps): ReactNod
             />
           </li>
         )}
-        {draft !== undefined && (
-          <li>
-            <Download label="Download my lesson" save={() => download('lesson.md', draft, 'text/markdown')} />
+        {drafts.map((draft, i) => (
+          <li key={draft}>
+            <Download
+              label={i === 0 ? 'Download my lesson' : `Download earlier draft ${i}`}
+              save={() => download('lesson.md', draft, 'text/markdown')}
+            />
           </li>
-        )}
+        ))}
         {runs}
       </ul>
     </section>

@@ -15,7 +15,8 @@ import { linkWith } from '../base/single-file.ts';
 import { ExportButton, saveSingleFile } from '../share/export-button.tsx';
 import { fragmentOf } from './address.ts';
 import css from './dialogs.module.css';
-import { keepDraft, readDraft } from './draft.ts';
+import { continueDraft, forgetEarlierDraft, keepDraft, readDraft, setDraftAside } from './draft.ts';
+import { EarlierDrafts } from './earlier-drafts.tsx';
 import { FileButton } from './file-button.tsx';
 import { createLessonCode, type LessonCode } from './lesson-code.ts';
 import { openLesson } from './open-lesson.ts';
@@ -34,7 +35,7 @@ function textOfRun({ work, view }: Run): string {
 
 /** The teacher's draft, or else a lesson that starts from the run. */
 function firstText(run: Run): string {
-  return readDraft() ?? (run.work.recording() === undefined ? '' : textOfRun(run));
+  return continueDraft() ?? (run.work.recording() === undefined ? '' : textOfRun(run));
 }
 
 /** Teachers write, test and share a lesson here. */
@@ -59,9 +60,16 @@ export function EditorDialog(): ReactNode {
   const check = lastCheck?.text === text ? lastCheck : undefined;
   const mistakes = check?.report?.mistakes ?? parsed.mistakes;
   useEffect(() => code.current?.mark(mistakes), [mistakes]);
-  const replace = (next: string): void => {
+  /** A text that the teacher can get again from its run, lesson or file. */
+  const copied = useRef(readDraft() === undefined ? first : undefined);
+  const replace = (next: string, isCopy = true): void => {
+    const isOwn = text !== copied.current && text !== next && text.trim() !== '';
+    const isKept = isOwn && setDraftAside(text);
+    if (isOwn && !isKept && !confirm("This browser can't keep your current draft. Replace it anyway?")) return;
+    copied.current = isCopy ? next : undefined;
     code.current?.replace(next);
-    setNote((warning) => warning || 'Press Ctrl+Z in the editor to restore your earlier draft.');
+    if (!isCopy && keepDraft(next)) forgetEarlierDraft(next);
+    if (isKept) setNote((warning) => warning || 'Your previous text is under Earlier drafts.');
   };
   return (
     <Modal title="Write a lesson">
@@ -69,6 +77,7 @@ export function EditorDialog(): ReactNode {
         {/* Escape closes the editor's own popups first. The draft is safe in either case. */}
         <div ref={place} className={css.code} />
         <div className={css.side}>
+          <EarlierDrafts current={text} open={(earlier) => replace(earlier, false)} />
           <Findings mistakes={mistakes} check={check} goTo={(line) => code.current?.goTo(line)} />
           <article aria-label="Lesson format" tabIndex={0}>
             <Markdown text={FORMAT} topLevel={3} actionOf={() => undefined} />
