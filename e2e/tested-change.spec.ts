@@ -1,9 +1,11 @@
 // Why? replays the run with changes to the fields that the user wrote.
+import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { holdProver, openPaused, run, RUNNING_PODS } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { passTime, statusOf } from './session.ts';
+import { autosavesOf, passTime, statusOf } from './session.ts';
+import { save } from './single-file.ts';
 
 const MANIFEST = `apiVersion: v1
 kind: PersistentVolumeClaim
@@ -52,6 +54,10 @@ test('Why? finds the line, opens it in the editor, and tries the change in a bra
   await search.getByRole('button', { name: 'Try it' }).press('Enter');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
   await expect(cluster.terminal).toContainText('Kubarium leaves out spec.nodeName of pods/notes in this branch.');
+  await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"recording":{"format":"kubarium/3"')]);
+  await page.getByRole('button', { name: 'Share' }).click();
+  const file = JSON.parse(readFileSync(await save(page, 'Save as a file'), 'utf8'));
+  expect(file).toMatchObject({ format: 'kubarium/3', otherBranches: [{ format: 'kubarium/2' }] });
 });
 
 test("an exercise offers the search only as help, and doesn't count its branch as a solution", async ({ page }) => {
@@ -67,4 +73,7 @@ test("an exercise offers the search only as help, and doesn't count its branch a
   await expect(search).toContainText('set back to shop in Service shop');
   await search.getByRole('button', { name: 'Try it' }).click();
   await expect(lesson.panel).toContainText('The lesson cannot follow this branch.');
+  await page.reload();
+  await lesson.ready();
+  await expect(page.locator('[data-focus=branches]')).toHaveText('Branch A');
 });

@@ -15,6 +15,7 @@ import { CONTINUED, load } from '../lessons/open-lesson.ts';
 import { keptPlace, NO_HELP, readPlace, type Place } from '../lessons/place.ts';
 import { Player } from '../lessons/player.ts';
 import { askToPersist } from '../saved-work/persistence.tsx';
+import { alone } from '../session/branches/branch.ts';
 import type { OpenOptions } from '../session/hub.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
@@ -99,7 +100,9 @@ const placeIn = ({ place, recording, guesses, hints, shown }: Work): Place | und
 /** It writes only after a change. */
 function keeper(handIn: HandIn, index: number, hash: string, { total: steps, unit }: Progress): Homework['keep'] {
   let last = '';
-  return ({ recording, guesses, help, ...place }, stepsDone) => {
+  return ({ recording: all, guesses, help, ...place }, stepsDone) => {
+    // Only one branch is handed in.
+    const recording = alone(all);
     const work = { lessonHash: hash, guesses: [...guesses], ...help, place: { ...place, steps, stepsDone, unit } };
     const state = JSON.stringify([work, recording.epoch, recording.until, recording.inputs.length]);
     if (state === last) return;

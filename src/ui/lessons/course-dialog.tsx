@@ -74,6 +74,10 @@ export function CourseDialog(): ReactNode {
     );
   };
   const open = (source: Source): void => start(({ openLesson }) => openLesson(page, source));
+  const openEntry = (entry: Listed): void => {
+    if (entry === TOUR_ENTRY) TOUR.act({ page, run });
+    else start(({ openFromCourse }) => openFromCourse(page, entry.name));
+  };
   return (
     <Modal title="Lessons">
       <p>
@@ -123,7 +127,7 @@ export function CourseDialog(): ReactNode {
                       entry={entry}
                       mark={markOf(entry)}
                       isNext={entry.name === next}
-                      open={() => (entry === TOUR_ENTRY ? TOUR.act({ page, run }) : open({ name: entry.name }))}
+                      open={() => openEntry(entry)}
                     />
                   </li>
                 ))}

@@ -6,7 +6,7 @@ import { branchesOf } from '../session/branches/branches.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { JudgedRun, type RunEvents } from './judged-run.ts';
-import type { Opening } from './lesson-run.ts';
+import { disownSetUp, type Opening } from './lesson-run.ts';
 
 const MAX_VERDICTS = 20;
 
@@ -39,8 +39,12 @@ export class Judges {
         // A new branch starts with its parent's model of this time, and gets the records from then on.
         const { now } = run.trace.getState().live.status;
         const earlier = now === 0 ? [] : this.of(list.find(({ id }) => id === from?.branch)?.run)?.eventsBefore(now);
-        if (earlier !== undefined && run.state.getState().arriving !== undefined)
-          this.add(run, earlier).judge.reach(now);
+        const { arriving } = run.state.getState();
+        if (earlier === undefined || arriving === undefined) continue;
+        this.add(run, earlier).judge.reach(now);
+        // A branch that was stored with the place replays the setup too.
+        const { start } = this;
+        if (now === 0 && start !== undefined) void arriving.done.then(() => disownSetUp(run, start.at));
       }
     });
   }

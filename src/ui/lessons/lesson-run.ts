@@ -1,4 +1,5 @@
 // Opens the run of a lesson.
+import { lessonHash } from '../../course/homework/hand-in.ts';
 import type { Start } from '../../course/judge.ts';
 import { startingVersion } from '../../course/kubernetes-version.ts';
 import { FIRST_FORMAT, type Lesson } from '../../course/lesson.ts';
@@ -52,7 +53,7 @@ export interface Opening {
 /** Replays a recording, or boots the lesson's machines. The page shows the new run before the promise resolves. */
 export function openRun(
   page: Page,
-  { lesson, name, seed, placement, isShared = false }: Opening,
+  { lesson, text, name, seed, placement, isShared = false, isSurprise = false }: Opening,
   replay?: Pick<Place, 'recording' | 'drafts'> & { readonly note: string },
 ): Promise<Run | undefined> {
   const isOwn = name !== undefined && !isShared;
@@ -66,10 +67,14 @@ export function openRun(
       : optionsOfRecording(recording, gateway);
   const note = recording && (replay?.note ?? 'The lesson starts from this run.');
   const earlier = { files: new Map(), drafts: new Map(replay?.drafts), isOwn, ...(note === undefined ? {} : { note }) };
-  return page.open(
+  const opening = page.open(
     { ...options, ...(placement && { placement, fixed: true }), refusesClients: !isOwn },
     isOwn && recording === undefined ? undefined : earlier,
   );
+  const { run } = page.state.getState();
+  if (run !== undefined && !isSurprise)
+    run.work.origin = { title: lesson.title, ...(lesson.kind === 'start' && { labStart: lessonHash(text) }) };
+  return opening;
 }
 
 /** Without a secret, everybody could compute the cluster's keys. A saved copy of the run can get a gateway later. */

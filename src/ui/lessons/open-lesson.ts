@@ -8,6 +8,7 @@ import type { Recording } from '../../sim/session.ts';
 import { useBookmark } from '../saved-work/bookmark.ts';
 import { useProgress } from '../saved-work/progress.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
+import { offerLabRun } from '../session/autosave.ts';
 import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
@@ -16,8 +17,9 @@ import { BUILDER, fragmentOf, sourceOf, type Source } from './address.ts';
 import { entryNamed, presentName, SURPRISE, surpriseOf, surpriseSeed } from './catalogue.ts';
 import { readDraft } from './draft.ts';
 import type { Opening } from './lesson-run.ts';
-import { bookmarkedPlace, keptPlace, NO_HELP, type Place } from './place.ts';
-import { Player } from './player.ts';
+import { isStored, keptPlace, NO_HELP, parsePlace, type Place } from './place.ts';
+import { Player, usePlayer } from './player.ts';
+import { storedPlaces } from './stored-places.ts';
 
 const MAX_SHOWN_MISTAKES = 3;
 export const CONTINUED = 'The lesson has resumed where you left off.';
@@ -29,30 +31,75 @@ interface Choices extends Partial<Pick<Opening, 'seed' | 'placement'>> {
   readonly hash?: string | undefined;
 }
 
-/** Starts a lesson in place of the page's run. A lesson that cannot start leaves the run alone, and the list of lessons says why. */
-export async function openLesson(
-  page: Page,
-  source: Source,
-  seed?: number,
-  findPlace?: typeof keptPlace,
-): Promise<void> {
-  const options = page.state.getState().run?.options;
-  const placement = options?.fixed === true ? options.placement : undefined;
+interface KeptLesson {
+  readonly opening: Opening;
+  readonly place: Place;
+}
+
+/**
+ * Opens a lesson in place of the page's run, at the learner's place if it is in progress. A lesson that cannot start leaves the run
+ * alone, and the list of lessons says why.
+ */
+export async function openLesson(page: Page, source: Source, seed?: number, resumes = isInProgress): Promise<void> {
+  const { run } = page.state.getState();
+  const placement = run?.options.fixed === true ? run.options.placement : undefined;
   try {
     const opening = await load(source, { placement, ...(seed === undefined ? {} : { seed }) });
-    const kept = findPlace && keptLesson(opening, findPlace);
-    new Player(page, kept?.opening ?? opening, kept && { ...kept.place, note: CONTINUED });
+    if (isOpen(opening)) return run?.view.getState().set({ dialog: undefined, toast: undefined });
+    const kept = await storedLesson(opening);
+    play(page, opening, kept && resumes(kept) ? kept : undefined);
     const words = [fragmentOf(source), seed !== undefined && `seed=${seed}`, placement && `placement=${placement}`];
     history.replaceState(null, '', `#${words.filter(Boolean).join('&')}`);
+    followLabStart(page);
   } catch (error) {
     showList(page, messageOf(error));
   }
 }
 
-/** Reopens the lesson that the student worked on last, at their step. */
+/** Opens a lesson of the course, in the variant that the student worked on last. */
+export function openFromCourse(page: Page, name: string): Promise<void> {
+  const bookmark = useBookmark.getState();
+  const isVariant = bookmark.name === name && bookmark.seed !== entryNamed(name)?.seed;
+  return openLesson(page, { name }, isVariant ? bookmark.seed : undefined);
+}
+
+/** Reopens the lesson that the student worked on last, even if they have reached its end. */
 export function openBookmark(page: Page): Promise<void> {
   const { name = '', seed } = useBookmark.getState();
-  return openLesson(page, { name }, seed, bookmarkedPlace);
+  return openLesson(page, { name }, seed, () => true);
+}
+
+function play(page: Page, opening: Opening, kept: KeptLesson | undefined): void {
+  new Player(page, kept?.opening ?? opening, kept && { ...kept.place, note: CONTINUED });
+}
+
+/** Whether the page is already showing this lesson, and the learner hasn't finished it. */
+function isOpen(opening: Opening): boolean {
+  const { player } = usePlayer.getState();
+  if (player === undefined || !isStored(opening) || !isStored(player.opening) || player.opening.isShared) return false;
+  const isSame =
+    opening.name === undefined ? opening.text === player.opening.text : opening.name === player.opening.name;
+  return isSame && opening.seed === player.opening.seed && player.state.getState().phase === 'steps';
+}
+
+function isInProgress({ opening, place }: KeptLesson): boolean {
+  const { cursor, guesses, drafts, start, recording } = place;
+  const hasActed = recording.inputs.some(({ at }) => at > start.at) || recording.otherBranches !== undefined;
+  return cursor < opening.lesson.steps.length && (cursor > 0 || guesses.size > 0 || drafts.length > 0 || hasActed);
+}
+
+/** Offers the student's earlier work on a lab start. Its link stays in the address until another run replaces the lab's. */
+function followLabStart(page: Page): void {
+  const { run } = page.state.getState();
+  const labStart = run?.work.origin?.labStart;
+  if (run === undefined || labStart === undefined) return;
+  void offerLabRun(page, labStart);
+  const { hash } = location;
+  const stop = page.state.subscribe((now) => {
+    if (now.run?.work.origin?.labStart === labStart) return;
+    stop();
+    if (location.hash === hash) history.replaceState(null, '', `#seed=${run.options.seed}`);
+  });
 }
 
 export const openBuilder = (page: Page): Promise<void> => openLesson(page, { name: BUILDER });
@@ -74,16 +121,19 @@ export function openSurprise(page: Page): Promise<void> {
   return openLesson(page, { name: SURPRISE }, surpriseSeed(known));
 }
 
-/** Opens `#lesson=NAME` or `#lesson-text=…`. After a reload, the learner continues at the same place. */
+/** Opens `#lesson=NAME` or `#lesson-text=…`. After a reload or on a later visit, the learner continues at the same place. */
 export async function openLessonAddress(page: Page, hash: string): Promise<void> {
   const words = new URLSearchParams(hash.slice(1));
   if (words.get('lesson') === '') return showList(page);
   try {
     const opening = await loadAddress(hash);
     let kept = page.state.getState().opened === 0 ? keptLesson(opening) : undefined;
+    // Otherwise this visit would overwrite the place of an earlier one.
+    kept ??= await storedLesson(opening).then((stored) => (stored && isInProgress(stored) ? stored : undefined));
     // An address that names a version doesn't resume work on another one.
     if (words.has('version') && kept?.opening.text !== opening.text) kept = undefined;
-    new Player(page, kept?.opening ?? opening, kept && { ...kept.place, note: CONTINUED });
+    play(page, opening, kept);
+    followLabStart(page);
   } catch (error) {
     showList(page, messageOf(error));
   }
@@ -93,25 +143,42 @@ export async function openLessonAddress(page: Page, hash: string): Promise<void>
 export async function resumeLesson(page: Page, hash: string, recording: Recording): Promise<Run | undefined> {
   // The caller then opens the run without a lesson.
   const opening = await loadAddress(hash).catch(() => undefined);
-  const kept = opening && keptLesson(opening);
+  const kept = opening && (keptLesson(opening) ?? (await storedLesson(opening)));
   if (kept?.place.recording.epoch !== recording.epoch) return undefined;
   await new Player(page, kept.opening, { ...kept.place, recording, note: CONTINUED }).ready;
   return page.state.getState().run;
 }
 
 /** This tab's place in a lesson, with the edition and the Kubernetes version that the student began it on. */
-export function keptLesson(
-  opening: Opening,
-  findPlace = keptPlace,
-): { readonly opening: Opening; readonly place: Place } | undefined {
-  for (const edition of [opening.text, opening.superseded].filter((text) => text !== undefined))
-    for (const version of MINOR_VERSIONS) {
-      const text = opening.name === undefined ? edition : lessonTextFor(edition, version);
-      const place = findPlace({ ...opening, text });
-      if (place !== undefined && parseTopology(place.recording.topology).version === version)
-        return { opening: { ...opening, text, lesson: must(parseLesson(text).lesson) }, place };
-    }
+export function keptLesson(opening: Opening, findPlace = keptPlace): KeptLesson | undefined {
+  for (const { text, version } of editionsOf(opening)) {
+    const place = findPlace({ ...opening, text });
+    if (place !== undefined && parseTopology(place.recording.topology).version === version)
+      return { opening: { ...opening, text, lesson: must(parseLesson(text).lesson) }, place };
+  }
   return undefined;
+}
+
+/** The newest place that any tab has stored for a lesson. */
+async function storedLesson(opening: Opening): Promise<KeptLesson | undefined> {
+  if (!isStored(opening)) return undefined;
+  const texts = editionsOf(opening).map(({ text }) => text);
+  for (const stored of await storedPlaces(texts, opening.seed)) {
+    const kept = keptLesson(opening, (owner) => parsePlace(owner, stored));
+    if (kept !== undefined) return kept;
+  }
+  return undefined;
+}
+
+function editionsOf({ text, superseded, name }: Opening): { readonly text: string; readonly version: MinorVersion }[] {
+  return [text, superseded]
+    .filter((edition) => edition !== undefined)
+    .flatMap((edition) =>
+      MINOR_VERSIONS.map((version) => ({
+        text: name === undefined ? edition : lessonTextFor(edition, version),
+        version,
+      })),
+    );
 }
 
 export async function loadAddress(hash: string): Promise<Opening> {

@@ -1,4 +1,4 @@
-// The learner's place in the open lesson. It outlasts a reload, and in the course also the tab. fixtures/place-1.json is an example.
+// The learner's place in the open lesson. The tab keeps it for a reload, and stored-places.ts for later visits. fixtures/place-1.json is an example.
 import { parseRecording } from '../../recording/recording.ts';
 import type { DrillVerdict } from '../../course/drill-goal.ts';
 import { isVersionOf, lessonHash, type Work } from '../../course/homework/hand-in.ts';
@@ -6,14 +6,12 @@ import type { Start } from '../../course/judge.ts';
 import type { Guess } from '../../course/lesson.ts';
 import { isObject } from '../../lib/json.ts';
 import type { Recording } from '../../sim/session.ts';
-import { recall, remember, storageName } from '../base/remembered.ts';
+import { storageName } from '../base/remembered.ts';
 import { setBookmark, useBookmark } from '../saved-work/bookmark.ts';
+import { storePlace } from './stored-places.ts';
 
 const FORMAT = 'kubarium-lesson-place/1';
 const KEY = storageName('kubarium.lesson');
-const BOOKMARKED_KEY = 'lesson-place-1';
-/** A longer place could fill localStorage, which the progress needs more. */
-const MAX_BOOKMARKED_LENGTH = 500_000;
 
 /** By the name of the prediction. Null: the learner has skipped the question. */
 export type Guesses = ReadonlyMap<string, Guess | null>;
@@ -24,7 +22,7 @@ export const NO_HELP: Help = { hints: {}, shown: [] };
 
 export interface Place {
   readonly start: Start;
-  /** The run up to the place. */
+  /** The run up to the place, with its other branches. */
   readonly recording: Recording;
   /** The index of the shown step. */
   readonly cursor: number;
@@ -34,6 +32,8 @@ export interface Place {
   readonly drafts: readonly (readonly [string, string])[];
   /** They spare the learner another drill after a reload. The grader runs its own. */
   readonly verdicts?: readonly DrillVerdict[];
+  /** A replay doesn't reopen the pane that a command such as `open` brought up. */
+  readonly showsBrowser?: boolean;
   /** The id of the class lab in which the run began. No other run is shared with the teacher. */
   readonly lab?: string | undefined;
 }
@@ -52,6 +52,7 @@ export interface Owner {
   readonly isShared?: boolean;
   readonly name?: string | undefined;
   readonly isSurprise?: boolean;
+  readonly isDraft?: boolean;
   readonly homework?: object;
 }
 
@@ -81,6 +82,7 @@ export function readPlace({
   help,
   drafts,
   verdicts,
+  showsBrowser,
   lab,
 }: Record<string, unknown>): Place | undefined {
   if (!isObject(start) || typeof start['at'] !== 'number' || !isObject(start['values'])) return undefined;
@@ -94,6 +96,7 @@ export function readPlace({
       isObject(help) && isObject(help['hints']) && Array.isArray(help['shown']) ? (help as unknown as Help) : NO_HELP,
     drafts: Array.isArray(drafts) ? (drafts as unknown[]).filter(isDraft) : [],
     ...(Array.isArray(verdicts) && { verdicts: (verdicts as unknown[]).filter(isVerdict) }),
+    ...(typeof showsBrowser === 'boolean' && { showsBrowser }),
     ...(typeof lab === 'string' && { lab }),
   };
 }
@@ -112,32 +115,29 @@ function isGuess(pair: unknown): pair is [string, Guess | null] {
 
 const isText = (value: unknown): boolean => typeof value === 'string';
 
-/** Undefined: forgets the place. Without storage, a reload starts the lesson again. */
+/** Undefined: this tab forgets the place, but a later visit still finds it. */
 export function keepPlace(owner: Owner, place: Place | undefined): void {
   if (owner.isShared === true) return;
-  bookmarkPlace(owner, place);
+  if (isStored(owner)) keepForLater(owner, place);
   try {
     sessionStorage.removeItem(KEY);
     if (place !== undefined) sessionStorage.setItem(KEY, placeText(owner, place));
   } catch {
-    // The lesson works without it.
+    // The place is too long for this storage, or the browser blocks it. A reload then takes the stored place.
   }
 }
 
-/** Homework has its own storage, and a bookmark would give away a surprise's name. */
-function bookmarkPlace(owner: Owner, place: Place | undefined): void {
-  const { name, seed, isSurprise, homework } = owner;
-  if (name === undefined || isSurprise === true || homework !== undefined) return;
-  if (place === undefined) {
-    if (useBookmark.getState().name === name) setBookmark({ epoch: undefined });
-    return;
-  }
-  const text = placeText(owner, { ...place, lab: undefined });
-  if (text.length <= MAX_BOOKMARKED_LENGTH) remember(BOOKMARKED_KEY, text);
-  setBookmark({ name, seed, epoch: recall(BOOKMARKED_KEY) === text ? place.recording.epoch : undefined });
-}
+/** Homework has its own storage, a surprise is never chosen again, and a draft's preview should start from the top. */
+export const isStored = ({ isSurprise, isDraft, homework }: Owner): boolean =>
+  isSurprise !== true && isDraft !== true && homework === undefined;
 
-export const bookmarkedPlace = (owner: Owner): Place | undefined => parsePlace(owner, recall(BOOKMARKED_KEY) ?? '');
+function keepForLater(owner: Owner, place: Place | undefined): void {
+  const { name, seed } = owner;
+  if (place !== undefined) storePlace(owner, placeText(owner, { ...place, lab: undefined }));
+  if (name === undefined) return;
+  if (place !== undefined) setBookmark({ name, seed, epoch: place.recording.epoch });
+  else if (useBookmark.getState().name === name) setBookmark({ epoch: undefined });
+}
 
 export function keptPlace(owner: Owner): Place | undefined {
   try {

@@ -7,6 +7,7 @@ import { ScriptError } from '../../course/script.ts';
 import { needsProof } from '../../course/verdict.ts';
 import { openPanel, showLayout, useScreen } from '../widgets/panes/frame-store.ts';
 import { isHiddenInput } from '../session/branches/actions.ts';
+import { recordingOfAll } from '../session/branches/branch.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { messageOf, tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
@@ -26,6 +27,7 @@ import type { Guess } from './question.ts';
 import { reportProgress, reportQuestion } from './reports.ts';
 import { applyShow, loadShownPage } from './shows.ts';
 import { Scripts, startsOf, type Starts } from './solution.ts';
+import { archiveLatestPlace } from './stored-places.ts';
 
 /** The learner tries a step again in a branch. */
 export interface Trial {
@@ -57,7 +59,7 @@ export interface PlayerState {
 }
 
 const FRESH_STEP = { hints: 0, solution: 'hidden', isPreparing: false, problem: undefined } as const;
-/** Milliseconds between two saves of a homework. */
+/** Milliseconds between two saves of the learner's place. */
 const SAVE_INTERVAL = 2_000;
 
 /** The open lesson. */
@@ -88,6 +90,10 @@ export class Player {
   /** The speed that the goal has asked for. */
   #speed: number | undefined;
   #saving: number | undefined;
+  /** What the place was made of at its last save. */
+  #saved: readonly unknown[] = [];
+  /** The last `home`, for while the page shows a branch that the lesson can't follow. */
+  #lastHome: JudgedRun | undefined;
   /** The state for which the page was last arranged. */
   #arranged = { key: '', isHolding: false, parts: 0, version: -1 };
   /** The run stands as the set-up, a script or a trial has left it, so it needs its pace in any case. */
@@ -102,6 +108,7 @@ export class Player {
     this.#scripts = new Scripts(page, this.#pace, () => this.shown);
     const before = usePlayer.getState().player;
     if (before !== undefined) before.#stop();
+    archiveLatestPlace();
     keepPlace(opening, resume);
     const { cursor = 0, guesses = new Map(), help = opening.homework?.help ?? NO_HELP } = resume ?? {};
     this.state.setState({ cursor, guesses, help });
@@ -281,7 +288,11 @@ export class Player {
     if (position === undefined || start === undefined || recording === undefined) return this.restart();
     const asked = this.opening.lesson.steps.slice(0, position.index).flatMap(({ predictions }) => predictions);
     const guesses = new Map([...this.state.getState().guesses].filter(([name]) => asked.some((p) => p.name === name)));
-    const place = { help: this.state.getState().help, drafts: [...(home?.run.work.state.getState().drafts ?? [])] };
+    const place = {
+      help: this.state.getState().help,
+      drafts: [...(home?.run.work.state.getState().drafts ?? [])],
+      ...(home?.run.view.getState().browser === true && { showsBrowser: true }),
+    };
     const note = 'The cluster is back at the start of this step.';
     const resume = { ...place, start, recording, cursor: position.index, guesses, note, lab: this.lab };
     new Player(this.#page, this.opening, resume);
@@ -303,7 +314,7 @@ export class Player {
     keepPlace(this.opening, undefined);
     usePlayer.setState({ player: undefined });
     useGuide.setState({ isOpen: false, tray: undefined, veil: undefined, hidesCluster: false });
-    if (/^#(lesson|lesson-text|homework|build)=/.test(location.hash))
+    if (this.opening.lesson.kind !== 'start' && /^#(lesson|lesson-text|homework|build)=/.test(location.hash))
       history.replaceState(null, '', `#seed=${this.opening.seed}`);
   }
 
@@ -344,6 +355,7 @@ export class Player {
       (step, i) => step.round !== undefined && results[i]?.actedAt !== undefined,
     );
     this.goTo(Math.max(round, this.state.getState().cursor));
+    if (resume?.showsBrowser === true) run.view.getState().set({ browser: true });
   }
 
   /** A start has nothing to show after its set-up. */
@@ -396,27 +408,47 @@ export class Player {
     );
     addEventListener('pagehide', () => this.keepPlace(), { signal });
     // A browser does not finish a write to its database while the page closes.
-    if (this.opening.homework !== undefined) this.#saving = window.setInterval(() => this.keepPlace(), SAVE_INTERVAL);
+    this.#saving = window.setInterval(() => this.keepPlace(), SAVE_INTERVAL);
   }
 
-  /** Stores the learner's place for a reload, and in the homework. */
+  /** Stores the learner's place for a reload, for a later visit and in the homework. */
   keepPlace(): void {
-    const [home, place] = [this.home, this.place()];
+    const [home, place] = [this.home ?? this.#lastHome, this.place()];
     if (home === undefined || place === undefined) return;
-    keepPlace(this.opening, place);
+    const { cursor, guesses, help, verdicts, showsBrowser, lab, recording } = place;
+    const { list } = branchesOf(this.#page).state.getState();
+    const work = this.#page.state.getState().run?.work.state.getState();
+    const parts = [
+      cursor,
+      guesses,
+      help,
+      verdicts,
+      showsBrowser,
+      lab,
+      recording.until,
+      recording.inputs.length,
+      list,
+      work,
+    ];
+    if (parts.some((part, i) => part !== this.#saved[i])) keepPlace(this.opening, place);
+    this.#saved = parts;
     this.opening.homework?.keep(place, progressOf(home.judge).done);
   }
 
-  /** Undefined until the learner can begin. */
+  /** Undefined until the learner can begin, and once another run has replaced the lesson's. */
   place(): Place | undefined {
-    const { home } = this;
+    const home = this.home ?? this.#lastHome;
     const { cursor, guesses, help, phase } = this.state.getState();
     const start = this.#judges?.start;
     if (home === undefined || start === undefined || (phase !== 'steps' && phase !== 'end')) return undefined;
-    const recording = workOf(home, start);
-    const drafts = [...home.run.work.state.getState().drafts];
+    const { list } = branchesOf(this.#page).state.getState();
+    const [branch, own] = [list.find(({ run }) => run === home.run), workOf(home, start)];
+    const recording = branch && own && recordingOfAll({ list, shown: branch.id }, own);
+    const { run = home.run } = this.#page.state.getState();
+    const drafts = [...run.work.state.getState().drafts];
     const verdicts = this.#judges?.verdicts ?? [];
-    return recording && { start, recording, cursor, guesses, help, drafts, verdicts, lab: this.lab };
+    const showsBrowser = run.view.getState().browser === true;
+    return recording && { start, recording, cursor, guesses, help, drafts, verdicts, showsBrowser, lab: this.lab };
   }
 
   /** `starts`: see `Scripts.play`. */
@@ -431,6 +463,7 @@ export class Player {
 
   #change(change: Partial<PlayerState> = {}): void {
     if (this.#ending.signal.aborted) return;
+    this.#lastHome = this.home ?? this.#lastHome;
     this.#arranged.version = this.shown?.judge.version ?? -1;
     this.state.setState(({ version }) => ({ ...change, version: version + 1 }));
     this.#followSpeed();
@@ -484,7 +517,7 @@ export class Player {
   }
 
   #stop(): void {
-    if (this.opening.homework !== undefined && !this.#ending.signal.aborted) this.keepPlace();
+    if (!this.#ending.signal.aborted) this.keepPlace();
     clearInterval(this.#saving);
     this.#ending.abort();
     this.#judges?.stop();
