@@ -164,6 +164,18 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await expect(row('Student Ä')).toHaveText(['3.75 of 7.5 (provisional)', /^provisional .*50%/, '']);
   await page.getByLabel('Accept provisional scores').check();
   await expect(row('Student Ä')).toHaveText(['3.75 of 7.5', /^partly solved 50%.*no other permissions/, '']);
+
+  await page.reload();
+  await press(page, 'Course');
+  await press(page, 'Grade homework');
+  await expect(page.getByRole('dialog')).toContainText('Grading is complete.');
+  await expect(row('Élève A')).toHaveText(['40 of 40', /^solved alone/, /^solved alone/, '0 of 1', '']);
+  await expect(page.getByLabel('Accept provisional scores')).toBeChecked();
+  await page.getByLabel('Add files').setInputFiles(files);
+  await expect(page.getByRole('dialog')).toContainText('Grading is complete.');
+  await expect(page.getByRole('list', { name: 'Files that were not graded' })).toHaveCount(0);
+  expect(page.workers(), 'only the hub, since nothing was replayed').toHaveLength(1);
+  await look(page, 'grades-reloaded');
   await page.goto('about:blank');
 
   const csv = test.info().outputPath('command.csv');

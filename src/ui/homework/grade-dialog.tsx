@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react';
+import { useEffect, useMemo, type ReactNode } from 'react';
 import { csvOf } from '../../course/homework/csv.ts';
 import { ENABLE_WORKSHEET } from '../../course/homework/lms/roster.ts';
 import { acceptProvisional, hasProvisional, WHY_PROVISIONAL, type Report } from '../../course/homework/report.ts';
@@ -11,12 +11,13 @@ import { GradeTable } from './grade-table.tsx';
 import { GradebookPanel } from './gradebook-panel.tsx';
 import css from './grades.module.css';
 import { useGrades } from './grades-store.ts';
-import { cancelGrading, clearGrades, gradeFiles } from './grading.ts';
+import { acceptProvisionalScores, cancelGrading, clearGrades, gradeFiles, reopenGrades } from './grading.ts';
 
 /** The teacher's view of the hand-ins. */
 export function GradeDialog(): ReactNode {
   const run = useRun();
-  const { report: replayed, acceptsProvisional = false, isBusy, gradebooks } = useGrades();
+  const { report: replayed, acceptsProvisional = false, isBusy, isUnsaved, gradebooks } = useGrades();
+  useEffect(() => void reopenGrades().catch((error: unknown) => complain(run, error)), [run]);
   const report = useMemo(
     () => (replayed && acceptsProvisional ? acceptProvisional(replayed) : replayed),
     [replayed, acceptsProvisional],
@@ -28,12 +29,17 @@ export function GradeDialog(): ReactNode {
       <p>
         {report === undefined
           ? 'Drop your assignment file and the submissions (or a ZIP of them) here. Kubarium grades each run by replaying it. The files stay on this computer.'
-          : "Click a result to open the student's run. Hints, Show me and answers are self-reported."}
+          : "Click a result to open the student's run. Hints, Show me and answers are self-reported. This browser keeps the files and results until you choose Clear."}
         {gradebooks === undefined &&
           ` Add Moodle's grading worksheet or Canvas's gradebook export to get it back with the points filled in. ${ENABLE_WORKSHEET}`}
       </p>
       {report !== undefined && <Progress report={report} isBusy={isBusy} resume={() => grade([])} />}
       <div className={css.results}>
+        {report !== undefined && isUnsaved === true && (
+          <p className={css.warning} role="alert">
+            This browser can't store these results, so download them before you leave the page.
+          </p>
+        )}
         {replayed && hasProvisional(replayed) && (
           <section className={css.gradebook} aria-label="Provisional scores">
             <p>{WHY_PROVISIONAL}</p>
@@ -42,7 +48,7 @@ export function GradeDialog(): ReactNode {
                 <input
                   type="checkbox"
                   checked={acceptsProvisional}
-                  onChange={({ target }) => useGrades.setState({ acceptsProvisional: target.checked })}
+                  onChange={({ target }) => acceptProvisionalScores(target.checked)}
                 />
                 Accept provisional scores
               </label>

@@ -6,7 +6,7 @@ import app from '../widgets/app.module.css';
 import { download } from '../base/save-file.ts';
 import css from './grades.module.css';
 import type { GradebookFile } from './grades-store.ts';
-import { setGradebook } from './grading.ts';
+import { chooseForGradebook } from './grading.ts';
 
 /** Longer lists start collapsed, so that the results stay in view. */
 const MAX_OPEN_LINES = 5;
@@ -46,7 +46,7 @@ export function GradebookPanel({ file, report }: Props): ReactNode {
             Column
             <select
               value={filled?.column ?? ''}
-              onChange={({ target }) => setGradebook({ ...file, column: target.value })}
+              onChange={({ target }) => chooseForGradebook({ ...file, column: target.value })}
             >
               {!filled && <option value="">Choose a column</option>}
               {columns.map((heading, i) => (
@@ -63,7 +63,7 @@ export function GradebookPanel({ file, report }: Props): ReactNode {
               <input
                 type="checkbox"
                 checked={file.overwrite === true}
-                onChange={({ target }) => setGradebook({ ...file, overwrite: target.checked })}
+                onChange={({ target }) => chooseForGradebook({ ...file, overwrite: target.checked })}
               />
               Replace existing grades
             </label>

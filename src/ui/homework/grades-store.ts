@@ -14,11 +14,13 @@ export interface GradesState {
   readonly report?: Report | undefined;
   readonly acceptsProvisional?: boolean;
   readonly isBusy: boolean;
+  /** The browser has refused to store something, so a reload may lose it. */
+  readonly isUnsaved?: boolean;
   /** The page's count of opened runs when it opened a student's run. */
   readonly opened?: number | undefined;
   /** The name and the lesson of that run. */
   readonly student?: string;
 }
 
-/** The grades outlast their dialog and the page's runs. A reload forgets them. */
+/** The grades outlast their dialog and the page's runs. stored-grading.ts keeps them across reloads. */
 export const useGrades = create<GradesState>()(() => ({ isBusy: false }));
