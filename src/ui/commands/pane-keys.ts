@@ -16,13 +16,19 @@ const isPane = (element: HTMLElement): boolean =>
   element.matches('[data-pane]') ||
   !(element.parentElement?.closest(LANDMARKS) ?? element.querySelector('[data-pane]'));
 
+export const shownPanes = (): HTMLElement[] =>
+  visible(document, `${LANDMARKS}, [data-pane]:not(:empty)`).filter(isPane);
+
 function focusPane(by: 1 | -1): void {
-  const panes = visible(document, `${LANDMARKS}, [data-pane]:not(:empty)`).filter(isPane);
+  const panes = shownPanes();
   if (by < 0) panes.reverse();
   const from = document.activeElement ?? document.body;
   const side = by > 0 ? Node.DOCUMENT_POSITION_FOLLOWING : Node.DOCUMENT_POSITION_PRECEDING;
   const pane = panes.find((other) => !other.contains(from) && from.compareDocumentPosition(other) & side) ?? panes[0];
-  if (pane === undefined) return;
+  if (pane !== undefined) enterPane(pane);
+}
+
+export function enterPane(pane: HTMLElement): void {
   const [entry = pane] = pane.tabIndex === 0 ? [] : visible(pane, ENTRIES);
   if (entry === pane && !pane.hasAttribute('tabindex')) {
     // If the pane stayed focusable, it would take the focus at each click on its background.
