@@ -95,6 +95,9 @@ async function showsRealCluster(context: BrowserContext, kubeconfig: string): Pr
   await expect(page.getByRole('button', { name: 'Delete' })).toHaveCount(0);
   await page.getByLabel('Allow changes').check();
   await expect(page.getByRole('button', { name: 'Delete' })).toBeVisible();
+  // The overview's ten watches must leave this request one of the browser's six connections.
+  await page.getByRole('button', { name: /^Scale/ }).click();
+  await expect(page.getByLabel('replicas')).toHaveValue('4');
   await page.close();
   proxy.close();
 }

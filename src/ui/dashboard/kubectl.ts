@@ -2,6 +2,7 @@ import { LATEST_VERSION, RELEASES } from '../../api/releases.ts';
 import type { CacheEntry, KubectlIo } from '../../cli/kubectl/io.ts';
 import { MILLISECOND } from '../../lib/time.ts';
 import type { Deferred } from '../../sim/env.ts';
+import { download } from '../base/save-file.ts';
 import type { Cluster } from './cluster.ts';
 
 export interface Running {
@@ -56,6 +57,12 @@ export function ioOf(
   const unavailable = (): never => {
     throw new Error('a dashboard cannot listen');
   };
+  // kubectl keeps an edit that it couldn't save in a file, and the dashboard has no disk.
+  const write = (path: string, text: string): void => {
+    const name = path.slice(path.lastIndexOf('/') + 1);
+    download(name, text, 'application/yaml');
+    print(`The dashboard has no /tmp, so your browser has downloaded ${name}.\n`);
+  };
   const io: KubectlIo = {
     release: RELEASES[cluster.version ?? LATEST_VERSION],
     client,
@@ -67,7 +74,7 @@ export function ioOf(
       readAll: () => Promise.resolve(''),
       connect: () => ({ receive: () => undefined, close: () => undefined }),
     },
-    files: { workingDirectory: '/', read: () => undefined, list: () => undefined, write: () => undefined },
+    files: { workingDirectory: '/', read: () => undefined, list: () => undefined, write },
     config: () => ({ path: '', load: () => config, save: () => undefined }),
     cache: cacheOf(cluster),
     now: () => cluster.now(),
