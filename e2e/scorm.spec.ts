@@ -1,5 +1,6 @@
 // Plays exported packages in scorm-again, an independent SCORM runtime, in the smallest frame that Moodle gives them.
 import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { expect, test, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { parseAssignment } from '../src/course/homework/assignment.ts';
@@ -34,11 +35,11 @@ async function upload(page: Page, zip: Uint8Array): Promise<void> {
 const student = (id: string) => ({ core: { student_id: id, student_name: `${id}, Student` } });
 
 /** Like Moodle, a login clears localStorage. */
-async function launch(page: Page, cmi: object) {
+async function launch(page: Page, cmi: object, settings = {}) {
   await page.goto(server.url);
   await page.addScriptTag({ path: 'node_modules/scorm-again/dist/scorm12.js' });
   await page.evaluate(`localStorage.clear();
-    window.API = new Scorm12API({});
+    window.API = new Scorm12API(${JSON.stringify(settings)});
     API.loadFromJSON(${JSON.stringify({ cmi })});
     API.on('LMSCommit', () => (window.committed = API.renderCMIToJSONObject().cmi));
     document.querySelector('iframe').src = '${launchFile}#placement=in-thread'`);
@@ -126,11 +127,74 @@ test("a package reports its student's score, resumes on another computer, and ke
   await otherComputer.close();
 });
 
-test('homework that 0.10.0 left in a course opens and can be handed in', async ({ page }) => {
+/** Returns what the platform had stored for a student with 25%. */
+async function uploadReleased(page: Page): Promise<object> {
   const released = (file: string) => readFileSync(`src/verification/recordings/0.10.0/${file}`, 'utf8');
   const assignment = parseAssignment(contentsOf(released('scorm.html')).text);
   await upload(page, scormPackage(readFileSync('dist/kubarium.html', 'utf8'), assignment));
-  const frame = await launch(page, JSON.parse(released('scorm-homework.json')));
+  return JSON.parse(released('scorm-homework.json'));
+}
+
+test('Hand in survives a platform that refuses or hangs, and a tab that was left open sends nothing', async ({
+  page,
+}) => {
+  let mood: 'accepts' | 'refuses' | 'hangs' = 'accepts';
+  let stored = await uploadReleased(page);
+  let requests = 0;
+  let giveUp: (() => void) | undefined;
+  const platform = createServer(async (request, response) => {
+    response.setHeader('access-control-allow-origin', '*').setHeader('access-control-allow-headers', 'content-type');
+    if (request.method !== 'POST') return response.end();
+    const body = Buffer.concat(await request.toArray()).toString();
+    requests++;
+    if (mood === 'hangs') return (giveUp = () => response.writeHead(504).end());
+    if (mood === 'refuses') return response.writeHead(403).end();
+    stored = JSON.parse(body).cmi;
+    return response.end('{"result":true}');
+  });
+  await new Promise<void>((resolve) => platform.listen(0, '127.0.0.1', resolve));
+  const settings = { lmsCommitUrl: `http://127.0.0.1:${(platform.address() as { port: number }).port}/`, logLevel: 5 };
+  try {
+    let frame = await launch(page, stored, settings);
+    const alert = frame.getByRole('dialog').getByRole('alert');
+    await expect.poll(() => requests).toBeGreaterThan(0);
+    mood = 'refuses';
+    await press(frame, 'Hand in 25%');
+    await expect(frame.getByRole('dialog')).toContainText('Your 25% may not have reached the course');
+    await expect(alert).toContainText("didn't confirm");
+    await look(page, 'scorm-refused');
+
+    // The platform's request is synchronous, so the page stands still until a proxy gives up.
+    mood = 'hangs';
+    const sending = press(frame, 'Send again');
+    await expect.poll(() => giveUp).toBeDefined();
+    mood = 'refuses';
+    giveUp?.();
+    await sending;
+    await expect(alert).toContainText("isn't responding");
+    expect(stored).toMatchObject({ core: { lesson_status: 'incomplete' } });
+
+    mood = 'accepts';
+    await page.clock.setSystemTime(Date.now() + 6 * 60_000);
+    await frame.getByRole('region', { name: 'Your score' }).click({ position: { x: 5, y: 5 } });
+    await expect(alert).toContainText('Reopen the activity');
+    await expect(frame.getByRole('button', { name: 'Send again' })).toHaveCount(0);
+    await look(page, 'scorm-stale');
+    const before = requests;
+    await frame.evaluate(() => location.assign('about:blank'));
+    await expect(frame).toBeEmpty();
+    expect([requests, await page.evaluate('API.isTerminated()')]).toEqual([before, false]);
+
+    frame = await launch(page, stored, settings);
+    await expect(frame.getByRole('dialog')).toContainText('You handed in 25%');
+    await expect.poll(() => stored).toMatchObject({ core: { lesson_status: 'completed', score: { raw: '25' } } });
+  } finally {
+    platform.close().closeAllConnections();
+  }
+});
+
+test('homework that 0.10.0 left in a course opens and can be handed in', async ({ page }) => {
+  const frame = await launch(page, await uploadReleased(page));
   await expect(frame.getByRole('listitem').filter({ hasText: 'Grüße aus etcd' })).toContainText('Solved alone');
   await press(frame, 'Hand in 25%');
   expect((await committed(page)).core).toMatchObject({ lesson_status: 'completed', score: { raw: '25' } });

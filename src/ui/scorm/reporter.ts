@@ -24,7 +24,7 @@ const IDLE_MS = 60_000;
 
 const WARNINGS = {
   unsent:
-    'Your latest work may not have reached the course. Check whether you are offline or logged out. Kubarium tries again while this page is open, and when you reopen the activity in this browser.',
+    "The course didn't confirm your latest work. You may be offline or logged out, or its server isn't responding. Kubarium tries again while you use this page, and when you reopen the activity in this browser.",
   rejected:
     'The course rejected your latest work or score. Reopen the activity in this browser. If that fails too, give your teacher your submission file.',
   unended:

@@ -36,8 +36,10 @@ export async function download(
   const abort = (): void => controller.abort();
   const timer = setTimeout(abort, TIMEOUT_SECONDS * 1_000);
   signal?.addEventListener('abort', abort);
+  let hasResponded = false;
   try {
     const response = await fetch(readableUrl(url), { signal: controller.signal, referrerPolicy: 'no-referrer' });
+    hasResponded = true;
     const { status, statusText } = response;
     const body = await readBody(response, maxMegabytes * 1_000_000);
     if (body === undefined)
@@ -45,9 +47,11 @@ export async function download(
     if (status === 429 || (status === 403 && /rate limit/i.test(body))) return { failure: 'server', text: RATE_LIMIT };
     return { status, statusText: `${status} ${statusText || (REASONS[status] ?? '')}`.trim(), body };
   } catch {
+    if (signal?.aborted === true) return undefined;
+    if (controller.signal.aborted)
+      return { failure: 'timeout', text: `the download timed out after ${TIMEOUT_SECONDS} s` };
     // A browser does not say why a connection has failed.
-    if (!controller.signal.aborted || signal?.aborted === true) return undefined;
-    return { failure: 'timeout', text: `the download timed out after ${TIMEOUT_SECONDS} s` };
+    return hasResponded ? { failure: 'server', text: 'the download broke off before its end. Try again' } : undefined;
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', abort);

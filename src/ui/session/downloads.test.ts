@@ -1,4 +1,5 @@
 // Commands of a simulated terminal, with the page's downloads and a mock of GitHub.
+import type { ServerResponse } from 'node:http';
 import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { sourceOf } from '../../cli/helm/repository/sources.ts';
 import { Cluster } from '../../cluster/cluster.ts';
@@ -8,6 +9,7 @@ import { createViewStore } from '../stores/view-store.ts';
 import { Downloads, type Consent } from './downloads.ts';
 import { mockGitHub } from './github.testing.ts';
 import { inputs } from './inputs.ts';
+import { fakeTimeouts, openLoopback, until } from './loopback.testing.ts';
 import { Terminals } from './terminals.ts';
 
 const FILE = 'https://raw.githubusercontent.com/a/b/HEAD/';
@@ -77,8 +79,6 @@ const status =
     new Response(body, { status: code });
 const silent: Server = (_, signal) =>
   new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('aborted'))));
-const neverEnds: Server = (_, signal) =>
-  new Response(new ReadableStream({ start: (body) => signal.addEventListener('abort', () => body.error()) }));
 const endless: Server = () =>
   new Response(new ReadableStream({ pull: (body) => body.enqueue(new Uint8Array(1 << 20)) }));
 
@@ -171,15 +171,6 @@ describe('a download', () => {
     },
   );
 
-  it.each([silent, neverEnds])('%#: times out before the head or inside the body', async (server) => {
-    connect(server);
-    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
-    await start(`curl ${FILE}x`);
-    vi.advanceTimersByTime(30_000);
-    vi.useRealTimers();
-    expect(await result()).toBe('curl: (28) the download timed out after 30 s\n[28]');
-  });
-
   it('gives each command its own file, also in a pipe and after Ctrl-C', async () => {
     const late: (() => void)[] = [];
     connect((url) => {
@@ -190,6 +181,58 @@ describe('a download', () => {
     await start(`curl ${FILE}slow`);
     await send(inputs.interrupt(1));
     expect(await run(`curl -o one ${FILE}1 | curl -o two ${FILE}2; cat one two`)).toBe('12[0]');
+  });
+});
+
+describe('GitHub on loopback', () => {
+  const TROUBLES: Readonly<Record<string, (response: ServerResponse) => unknown>> = {
+    refuses: (response) => response.writeHead(403).end('{"message":"API rate limit exceeded"}'),
+    hangs: () => undefined,
+    stalls: (response) => response.write('half'),
+    'breaks off': (response) => response.write('half', () => response.destroy()),
+  };
+
+  /** `broken`: the part of the addresses that meet the trouble. */
+  async function runWith(line: string, trouble: string, broken: string): Promise<string> {
+    let hasMetTrouble = false;
+    const server = await openLoopback(async ({ url = '' }, response) => {
+      if (url.includes(broken)) {
+        hasMetTrouble = true;
+        return TROUBLES[trouble]?.(response);
+      }
+      const found = await (url.includes('/a/b/') ? repository(['one', 'two']) : mockGitHub)(url, AbortSignal.abort());
+      return response.writeHead(found.status).end(await found.text());
+    });
+    connect((url, signal) => server.fetch(url, { signal }));
+    fakeTimeouts();
+    await start(line);
+    await until(() => cluster.runFor(SECOND / 100).then(() => hasMetTrouble || /\[\d+\]\n$/.test(screen)));
+    if (trouble === 'hangs' || trouble === 'stalls') await vi.advanceTimersByTimeAsync(30_000);
+    vi.useRealTimers();
+    return result();
+  }
+
+  it.each([
+    ['refuses', "GitHub's rate limit"],
+    ['hangs', 'timed out after 30 s'],
+    ['stalls', 'timed out after 30 s'],
+    ['breaks off', 'broke off'],
+  ])('%s: each command names the cause, and keeps what it had', async (trouble, cause) => {
+    for (const [line, broken] of [
+      [`echo kept > x; curl -sS -o x ${FILE}x`, '/x'],
+      [`kubectl label --local -f ${FILE}x a=b`, '/x'],
+      [CLONE, '/trees/'],
+      [CLONE, '/two'],
+      [
+        'helm repo add bitnami https://charts.bitnami.com/bitnami; rm -rf .cache/helm; helm template bitnami/shop',
+        '/trees/',
+      ],
+    ] as const) {
+      const shown = await runWith(line, trouble, broken);
+      expect(shown, line).toContain(cause);
+      expect(shown, line).toMatch(/\[[1-9]\d*\]$/);
+    }
+    expect(await run('cat x; rm -rf .cache/helm; ls b | grep two')).toBe('kept\n[1]');
   });
 });
 
