@@ -13,7 +13,8 @@ import {
   smallTargets,
   type ClusterPage,
 } from './cluster-page.ts';
-import { passTime, passTimeUntil, pauseRun } from './session.ts';
+import { passTime, passTimeUntil, pauseRun, recordingOf } from './session.ts';
+import { look } from './single-file.ts';
 
 test.afterAll(closeAllPages);
 
@@ -110,22 +111,32 @@ test.describe.serial('on a small cluster', () => {
   test('says what a page lacks, and shows text as text', async () => {
     const base = await addressOf(page).inputValue();
     const write = (file: string, text: string) => `echo "${text}" > /usr/share/nginx/html/${file}`;
-    const html = write('a.html', '<script>1</script><img src=lost.png><a href=b.txt>Next</a>');
+    const html = write(
+      'a.html',
+      '<script>1</script><img src=lost.png><a href=b.txt>Next</a>ä<form method=post><button formenctype=TEXT/plain>Send</button></form>',
+    );
     await run(cluster, `kubectl exec deploy/web -- sh -c '${html}; ${write('b.txt', '<b>plain</b>')}'`);
     await visit(page, `${base}/a.html`, "Its scripts didn't run.");
+    await expect(paneOf(page)).toContainText('It declares no charset');
+    await look(page, 'browser-charset');
     await paneOf(page).getByText("1 file didn't load").click();
     await expect(paneOf(page).getByRole('listitem')).toContainText('lost.png');
     await paneOf(page).frameLocator('iframe').getByRole('link').click();
     await passTimeUntil(paneOf(page).getByText('<b>plain</b>'));
     await buttonOf(page, 'Back').click();
     await passTimeUntil(paneOf(page).getByText("Its scripts didn't run."));
+    await paneOf(page).frameLocator('iframe').getByRole('button').click();
+    await passTimeUntil(resultOf(page).getByText('405'));
+    expect(JSON.stringify((await recordingOf(page)).inputs)).toMatch(/enctype\W+text\/plain/);
     await visit(page, `${base}/nothing`, 'Why?');
     await expect(resultOf(page)).toHaveText(/^404/);
   });
 
   test('failures differ from each other, and offer Why?', async () => {
     await visit(page, 'nowhere.example', 'ERR_NAME_NOT_RESOLVED');
-    await visit(page, 'localhost:1', 'ERR_CONNECTION_REFUSED');
+    await visit(page, 'localhost:6000', 'ERR_UNSAFE_PORT');
+    await look(page, 'browser-port');
+    await visit(page, 'localhost:2', 'ERR_CONNECTION_REFUSED');
     await expectAccessible(page);
     await visit(page, '10.96.0.1', 'Waiting for 10.96.0.1');
     await passTime(page, 2);
@@ -191,7 +202,7 @@ test.describe.serial('on a small cluster', () => {
 });
 
 test('a shared link and an embed bring the pane along, unless the embed leaves it out', async ({ page }) => {
-  await run(await openPaused(page, BARE), 'open http://localhost:1');
+  await run(await openPaused(page, BARE), 'open http://localhost:2');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Copy a link' }).click();
   const { hash } = new URL(await page.getByLabel('link to this run').inputValue());
@@ -218,7 +229,7 @@ test('an exam has the browser, but no explanations @sweep', async ({ page }) => 
   await page.getByLabel('Your name').fill('Student A');
   await page.keyboard.press('Enter');
   await startExam(page);
-  await runCommand(page, 'open http://localhost:1');
+  await runCommand(page, 'open http://localhost:2');
   await expect(paneOf(page)).toContainText('ERR_CONNECTION_REFUSED');
   await expect(buttonOf(page, 'Why?')).toHaveCount(0);
   await expect(cellsOf(page)).toHaveAttribute('aria-disabled', 'true');

@@ -37,7 +37,10 @@ export async function answer(server: Server, visit: Visit, lacksTls: boolean): P
   const first = refusal ?? rewrite(server, visit, visit.server?.directives ?? []);
   const found = isAnswer(first) ? first : await locate(server, visit);
   const own = await ownPage(server, visit, found);
-  return { ...own, headers: { ...own.headers, ...addedHeaders(server, visit, own.status) } };
+  return {
+    ...own,
+    headers: { ...withCharset(server, visit, own.headers), ...addedHeaders(server, visit, own.status) },
+  };
 }
 
 const isAnswer = (outcome: Outcome | undefined): outcome is HttpReply => outcome !== undefined && 'status' in outcome;
@@ -439,6 +442,16 @@ async function ownPage(server: Server, visit: Visit, found: HttpReply): Promise<
   const page = isAnswer(outcome) ? outcome : await locate(server, visit);
   if (page.status >= 400 && forced === undefined) return found;
   return { ...page, status: forced === undefined ? found.status : Number(forced) || page.status };
+}
+
+const CHARSET_TYPES = 'text/html text/xml text/plain text/vnd.wap.wml application/javascript application/rss+xml';
+
+function withCharset(server: Server, visit: Visit, headers: HttpReply['headers']): HttpReply['headers'] {
+  const [charset = 'off', type = ''] = [setting(server, visit, 'charset'), headers['content-type']];
+  const types = settings(server, visit, 'charset_types')[0]?.words ?? CHARSET_TYPES.split(' ');
+  const applies =
+    charset !== 'off' && /^[^;]+$/.test(type) && (type === 'text/html' || types.includes(type) || types.includes('*'));
+  return applies ? { ...headers, 'content-type': `${type}; charset=${visit.expand(charset)}` } : headers;
 }
 
 const ALWAYS: readonly number[] = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
