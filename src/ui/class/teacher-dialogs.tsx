@@ -1,6 +1,7 @@
-import { useMemo, useState, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { encode } from 'uqr';
 import { MAX_QUESTION_LENGTH, type ClassQuestion, type Invitation } from '../../class/protocol.ts';
+import { createKeptForm } from '../widgets/kept-form.ts';
 import css from './class.module.css';
 import { MAX_ROWS } from './count-rows.ts';
 import { Dialog } from '../widgets/dialog.tsx';
@@ -57,6 +58,8 @@ const KINDS = [
   ['when', 'A duration'],
 ] as const;
 
+const useQuestion = createKeptForm<Pick<ClassQuestion, 'text' | 'kind'> & { readonly lines: string }>('question');
+
 export function AskDialog({
   ask,
   close,
@@ -64,28 +67,36 @@ export function AskDialog({
   readonly ask: (question: ClassQuestion) => void;
   readonly close: () => void;
 }): ReactNode {
-  const [text, setText] = useState('');
-  const [kind, setKind] = useState<ClassQuestion['kind']>('choice');
-  const [lines, setLines] = useState('Yes\nNo');
+  const { text = '', kind = 'choice', lines = 'Yes\nNo' } = useQuestion();
   const labels = [...new Set(lines.split('\n').map((line) => line.trim()))].filter((line) => line !== '');
   const options = kind === 'choice' ? labels.map((label, index) => ({ id: String(index), label })) : [];
   const isValid = kind !== 'choice' || (options.length >= 2 && options.length <= MAX_ROWS);
+  const submit = (): void => {
+    ask({ id: 'own', kind, text, options, many: false, ordered: false });
+    useQuestion.setState({}, true);
+  };
   return (
     <Dialog title="Ask the class" className={css.ask} close={close}>
-      <form method="dialog" onSubmit={() => ask({ id: 'own', kind, text, options, many: false, ordered: false })}>
+      <form method="dialog" onSubmit={submit}>
         <label>
           Question
           <input
             className={css.field}
             required
             maxLength={MAX_QUESTION_LENGTH}
-            onChange={({ target }) => setText(target.value)}
+            value={text}
+            onChange={({ target }) => useQuestion.setState({ text: target.value })}
           />
         </label>
         <div className={css.row} role="radiogroup" aria-label="kind of answer">
           {KINDS.map(([value, word]) => (
             <label key={value} className={css.check}>
-              <input type="radio" name="kind" checked={kind === value} onChange={() => setKind(value)} />
+              <input
+                type="radio"
+                name="kind"
+                checked={kind === value}
+                onChange={() => useQuestion.setState({ kind: value })}
+              />
               {word}
             </label>
           ))}
@@ -98,7 +109,7 @@ export function AskDialog({
               rows={4}
               maxLength={MAX_QUESTION_LENGTH}
               value={lines}
-              onChange={({ target }) => setLines(target.value)}
+              onChange={({ target }) => useQuestion.setState({ lines: target.value })}
             />
           </label>
         )}

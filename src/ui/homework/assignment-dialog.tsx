@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { DOMAINS, EXAM_MINUTES, EXAM_NAMES, EXAM_TASKS, type ExamName } from '../../course/exam/curricula.ts';
 import { drawTasks } from '../../course/exam/draw.ts';
 import type { ExamTask } from '../../course/exam/task.ts';
@@ -26,6 +26,7 @@ import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
 import { singleFile } from '../base/single-file.ts';
 import { download } from '../base/save-file.ts';
+import { createKeptForm } from '../widgets/kept-form.ts';
 import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 import { ExportButton, loadSingleFile, saveSingleFile } from '../share/export-button.tsx';
 import { Choices, idOf, NumberField, SelectField, type Choice, type Picks } from './assignment-fields.tsx';
@@ -61,32 +62,63 @@ interface Exam {
   readonly tasks: ReadonlyMap<string, ExamTask>;
 }
 
+type KeptPicks = readonly (readonly [id: string, points: number])[];
+
+/** What the teacher has entered. Each kind keeps its own picks. */
+interface Entries extends Basics, Record<ExamName, { readonly picks: KeptPicks; readonly limit?: number }> {
+  readonly exam: ExamName | undefined;
+  readonly lessons: KeptPicks;
+  readonly ownTexts: readonly string[];
+  /** The one of `ownTexts` that came from the lesson editor. */
+  readonly addedDraft: string;
+  readonly hintPercent: number;
+  readonly showMePercent: number;
+  readonly format: Format | undefined;
+}
+
+const useCourseForm = createKeptForm<Entries>('assignment');
+const useLabForm = createKeptForm<Entries>('lab-assignment');
+/** Stands for a lab sheet's lesson among the kept picks, so that its points outlast a change to its goals. */
+const LAB = '';
+
+interface Form {
+  readonly entries: Partial<Entries>;
+  readonly change: typeof useCourseForm.setState;
+}
+
 /** A teacher picks lessons or exam tasks, and sets their points. */
 export function AssignmentDialog({ lesson }: OwnLesson): ReactNode {
   const run = useRun();
-  const [title, setTitle] = useState(lesson === undefined ? undefined : headerOf({ text: lesson }).title);
-  const [askFor, setAskFor] = useState<Assignment['askFor']>();
-  const [exam, setExam] = useState<ExamName>();
+  const useForm = lesson === undefined ? useCourseForm : useLabForm;
+  const form: Form = { entries: useForm(), change: useForm.setState };
+  const { exam, askFor } = form.entries;
   const [tasks, setTasks] = useState<Exam['tasks']>();
-  const chooseKind = (name: ExamName | undefined): void => {
-    setExam(name);
+  useEffect(() => {
+    if (exam === undefined) return;
     import('./exam-tasks.ts').then(({ TASKS }) => setTasks(TASKS)).catch((error: unknown) => complain(run, error));
-  };
-  const basics = { title: title ?? (exam ? 'Exam' : 'Homework'), askFor };
+  }, [exam, run]);
+  const usualTitle = exam ? 'Exam' : 'Homework';
+  const { title = lesson === undefined ? usualTitle : headerOf({ text: lesson }).title } = form.entries;
+  const basics = { title, askFor };
   return (
     <Modal title="Make an assignment">
       <div className={css.settings}>
         <label className={css.title}>
           Title
-          <input maxLength={MAX_TITLE} value={basics.title} onChange={({ target }) => setTitle(target.value)} />
+          <input maxLength={MAX_TITLE} value={title} onChange={({ target }) => form.change({ title: target.value })} />
         </label>
-        <SelectField<ExamName | undefined> label="Kind" options={KINDS} onChange={chooseKind} />
-        <SelectField<Assignment['askFor']> label="Students enter" options={IDENTITIES} onChange={setAskFor} />
+        <SelectField label="Kind" options={KINDS} value={exam} onChange={(exam) => form.change({ exam })} />
+        <SelectField
+          label="Students enter"
+          options={IDENTITIES}
+          value={askFor}
+          onChange={(askFor) => form.change({ askFor })}
+        />
       </div>
       {exam && tasks ? (
-        <ExamForm key={exam} name={exam} tasks={tasks} {...basics} />
+        <ExamForm key={exam} name={exam} tasks={tasks} form={form} {...basics} />
       ) : (
-        <LessonForm lesson={lesson} {...basics} />
+        <LessonForm lesson={lesson} form={form} {...basics} />
       )}
     </Modal>
   );
@@ -104,31 +136,68 @@ function selectionOf(choices: readonly Choice[], picks: Picks) {
 
 const ownChoice = (text: string): Choice => ({ ...headerOf({ text }), item: { text }, group: 'Your own lessons' });
 
-function LessonForm({ lesson, ...basics }: Basics & OwnLesson): ReactNode {
+const checkOwn = (text: string): Promise<unknown> => load({ text }, {}).then(requireSteps);
+
+function LessonForm({ lesson, form, ...basics }: Basics & OwnLesson & { readonly form: Form }): ReactNode {
   const run = useRun();
-  const [own, setOwn] = useState<readonly Choice[]>(() => (lesson === undefined ? [] : [ownChoice(lesson)]));
-  const [picks, setPicks] = useState<Picks>(() => new Map(own.map(({ item }) => [idOf(item), DEFAULT_POINTS])));
-  const [hintPercent, setHint] = useState(DEFAULT_COSTS.hintPercent);
-  const [showMePercent, setShowMe] = useState(DEFAULT_COSTS.showMePercent);
+  const { entries, change } = form;
+  const { hintPercent = DEFAULT_COSTS.hintPercent, showMePercent = DEFAULT_COSTS.showMePercent } = entries;
+  const { ownTexts = [], lessons = lesson === undefined ? [] : [[LAB, DEFAULT_POINTS] as const] } = entries;
+  const own = [...new Set(lesson === undefined ? ownTexts : [lesson, ...ownTexts])].map(ownChoice);
+  const picks: Picks = new Map(lessons.map(([id, points]) => [id === LAB ? must(lesson) : id, points]));
+  const setPicks = (next: Picks): void =>
+    change({ lessons: [...next].map(([id, points]) => [id === lesson ? LAB : id, points]) });
   const { items, points, minutes } = selectionOf([...LESSONS, ...own], picks);
-  const addOwn = (text: string): void => {
-    const add = (): void => {
-      setOwn((old) => [...old.filter(({ item }) => idOf(item) !== text), ownChoice(text)]);
-      setPicks((old) => new Map([[text, DEFAULT_POINTS], ...old]));
-    };
-    load({ text }, {})
-      .then(requireSteps)
-      .then(add, (error: unknown) => complain(run, error));
-  };
   const draft = readDraft();
+  const addOwn = (text: string): void => {
+    const add = (): void =>
+      change((now) => ({
+        ownTexts: [...(now.ownTexts ?? []), text],
+        lessons: [[text, DEFAULT_POINTS], ...(now.lessons ?? lessons)],
+        ...(text === draft && { addedDraft: text }),
+      }));
+    checkOwn(text).then(add, (error: unknown) => complain(run, error));
+  };
+  // The form outlives edits to the draft, and must not hand out its earlier text.
+  const { addedDraft } = entries;
+  useEffect(() => {
+    if (addedDraft === undefined || draft === undefined || draft === addedDraft) return;
+    if (headerOf({ text: draft }).title !== headerOf({ text: addedDraft }).title) return;
+    const updated = (text: string): string => (text === addedDraft ? draft : text);
+    const update = (): void =>
+      change(({ ownTexts = [], lessons = [] }) => ({
+        ownTexts: ownTexts.map(updated),
+        lessons: lessons.map(([id, points]) => [updated(id), points]),
+        addedDraft: draft,
+      }));
+    checkOwn(draft).then(update, () =>
+      complain(run, 'Your draft has an error now, so this list has the text that you added earlier.'),
+    );
+  }, [addedDraft, draft, change, run]);
   return (
     <>
       <div className={css.settings}>
-        <NumberField label="A hint costs" unit="% of a lesson" max={100} value={hintPercent} onChange={setHint} />
-        <NumberField label="Show me costs" unit="% per step" max={100} value={showMePercent} onChange={setShowMe} />
+        <NumberField
+          label="A hint costs"
+          unit="% of a lesson"
+          max={100}
+          value={hintPercent}
+          onChange={(hintPercent) => change({ hintPercent })}
+        />
+        <NumberField
+          label="Show me costs"
+          unit="% per step"
+          max={100}
+          value={showMePercent}
+          onChange={(showMePercent) => change({ showMePercent })}
+        />
       </div>
       <Choices choices={[...own, ...LESSONS]} picks={picks} onChange={setPicks} />
-      <Uses assignment={{ ...basics, items, scoring: { points, hintPercent, showMePercent } }} minutes={minutes}>
+      <Uses
+        form={form}
+        assignment={{ ...basics, items, scoring: { points, hintPercent, showMePercent } }}
+        minutes={minutes}
+      >
         <FileButton label="Add a lesson file" take={addOwn} />
         {draft !== undefined && (
           <button type="button" className={app.button} onClick={() => addOwn(draft)}>
@@ -145,16 +214,21 @@ function drawPicks({ name, tasks }: Exam, count: number): Picks {
   return new Map(drawn.map((task) => [task, DEFAULT_POINTS]));
 }
 
-function ExamForm({ name, tasks, ...basics }: Exam & Basics): ReactNode {
-  const [picks, setPicks] = useState(() => drawPicks({ name, tasks }, DEFAULT_TASK_COUNT));
-  const [customLimit, setLimit] = useState<number>();
+function ExamForm({ name, tasks, form, ...basics }: Exam & Basics & { readonly form: Form }): ReactNode {
+  const { entries, change } = form;
+  const [drawn] = useState(() => ({ picks: [...drawPicks({ name, tasks }, DEFAULT_TASK_COUNT)] }));
+  // Even an untouched draw is kept, because the teacher may have handed it out.
+  useEffect(() => change((now) => ({ [name]: now[name] ?? drawn })), [change, name, drawn]);
+  const kept: Entries[ExamName] = entries[name] ?? drawn;
+  const picks: Picks = new Map(kept.picks);
+  const setPicks = (next: Picks): void => change({ [name]: { ...kept, picks: [...next] } });
   const choices = DOMAINS[name].flatMap(({ id, title: group }) =>
     [...tasks]
       .filter(([, { domains }]) => domains[name]?.id === id)
       .map(([task, { lesson }]): Choice => ({ ...lesson, group, item: { name: task } })),
   );
   const { items, points, minutes } = selectionOf(choices, picks);
-  const exam = { name, minutes: customLimit ?? Math.ceil((items.length * EXAM_MINUTES) / EXAM_TASKS) };
+  const exam = { name, minutes: kept.limit ?? Math.ceil((items.length * EXAM_MINUTES) / EXAM_TASKS) };
   const draw = (count: number): void => setPicks(drawPicks({ name, tasks }, count));
   return (
     <>
@@ -168,16 +242,21 @@ function ExamForm({ name, tasks, ...basics }: Exam & Basics): ReactNode {
           unit="minutes"
           max={MAX_EXAM_MINUTES}
           value={exam.minutes}
-          onChange={setLimit}
+          onChange={(limit) => change({ [name]: { ...kept, limit } })}
         />
       </div>
       <Choices choices={choices} picks={picks} onChange={setPicks} />
-      <Uses assignment={{ ...basics, items, exam, scoring: { points, ...DEFAULT_COSTS } }} minutes={minutes} />
+      <Uses
+        form={form}
+        assignment={{ ...basics, items, exam, scoring: { points, ...DEFAULT_COSTS } }}
+        minutes={minutes}
+      />
     </>
   );
 }
 
 interface UsesProps {
+  readonly form: Form;
   readonly assignment: Assignment & { readonly scoring: Scoring };
   readonly minutes: number;
   readonly children?: ReactNode;
@@ -199,9 +278,9 @@ type Format = keyof typeof FORMATS;
 /** The first is the default. The single file has no address that students could open, so it offers no link. */
 const OFFERED: readonly Format[] = singleFile ? ['html', 'json', 'scorm'] : ['link', 'json', 'html', 'scorm'];
 
-function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
+function Uses({ form, assignment, minutes, children }: UsesProps): ReactNode {
   const run = useRun();
-  const [format, setFormat] = useState(must(OFFERED[0]));
+  const { format = must(OFFERED[0]) } = form.entries;
   const [link, setLink] = useState<{ readonly text: string; readonly url: string }>();
   const { title, items, exam, scoring } = assignment;
   const points = counted(roundPoints(sum(scoring.points.filter(Number.isFinite))), 'point');
@@ -243,7 +322,8 @@ function Uses({ assignment, minutes, children }: UsesProps): ReactNode {
         <SelectField<Format>
           label="Give students"
           options={OFFERED.map((name) => [name, FORMATS[name][0]] as const)}
-          onChange={(name) => setFormat(name ?? format)}
+          value={format}
+          onChange={(format) => form.change({ format })}
         />
         <small>{FORMATS[format][1]}</small>
       </div>

@@ -46,15 +46,18 @@ export function NumberField({ label, unit, value, max, onChange }: NumberProps):
 interface SelectProps<T> {
   readonly label: string;
   readonly options: readonly (readonly [value: T, text: string])[];
+  readonly value: T;
   readonly onChange: (value: T | undefined) => void;
 }
 
-/** Starts with its first option. */
-export function SelectField<T>({ label, options, onChange }: SelectProps<T>): ReactNode {
+export function SelectField<T>({ label, options, value, onChange }: SelectProps<T>): ReactNode {
   return (
     <label>
       {label}
-      <select onChange={({ target }) => onChange(options[target.selectedIndex]?.[0])}>
+      <select
+        value={options.find(([option]) => option === value)?.[1]}
+        onChange={({ target }) => onChange(options[target.selectedIndex]?.[0])}
+      >
         {options.map(([, text]) => (
           <option key={text}>{text}</option>
         ))}
