@@ -1,11 +1,11 @@
 // A teacher prepares the start for a lab sheet, and students open it in three ways. With PICTURES=folder, the tests save screenshots.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { booted } from './cluster-page.ts';
 import { press } from './exam-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { fileUrl, look, save } from './single-file.ts';
+import { fileUrl, LESSON, look, save } from './single-file.ts';
 
 const EMPTY = './#empty=true&placement=in-thread';
 const FILES = { 'shop.yaml': 'image: example.com/shop:1\n', 'notes.txt': 'Hello {{you}}\n', 'map.png': 'PNG\0' };
@@ -45,6 +45,68 @@ test('a link and a single file open a fresh, running laptop with the files and i
     expect(student.problems).toEqual([]);
     await student.page.close();
   }
+});
+
+test('the form takes a drop, and a failed setup leads back to its line', async ({ page }) => {
+  await prepare(page);
+  await page.getByLabel('Setup').fill('\nkubectl wrong');
+  const dataTransfer = await page.evaluateHandle(() => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File(['more'], 'more.txt'));
+    return transfer;
+  });
+  await page.getByRole('dialog').dispatchEvent('drop', { dataTransfer });
+  await expect(page.getByRole('dialog')).toContainText('3 files');
+  await press(page, 'Preview');
+  await expect(page.getByRole('alert')).toContainText('Line 2 of the setup commands');
+  await look(page, 'start-failed');
+  await press(page, 'Back to the form');
+  await expect(page.getByLabel('Setup')).toHaveValue('\nkubectl wrong');
+  await expect(page.getByRole('dialog')).toContainText('3 files');
+});
+
+test('Make an assignment keeps its entries after Escape, another kind and a reload', async ({ page }) => {
+  const openForm = () => press(page, 'Course').then(() => press(page, 'Make an assignment'));
+  const picked = page.getByRole('dialog').locator('label:has(:checked) span');
+  await page.goto(EMPTY);
+  await booted(page);
+  await openForm();
+  await page.getByLabel('The shop does not answer').check();
+  await page.getByLabel('Points').fill('7');
+  await page.getByLabel('A hint costs').fill('');
+  await page.getByLabel('Give students').selectOption('A SCORM package');
+  await page.getByLabel('Kind').selectOption('CKA practice exam');
+  await expect(picked).toHaveCount(6);
+  const tasks = await picked.allTextContents();
+  await page.keyboard.press('Escape');
+  await page.reload();
+  await booted(page);
+  await openForm();
+  await expect(page.getByLabel('Kind')).toHaveValue('CKA practice exam');
+  await expect(picked).toHaveText(tasks);
+  await page.getByLabel('Kind').selectOption('Lessons');
+  await expect(picked).toHaveText(['The shop does not answer']);
+  await expect(page.getByLabel('Points')).toHaveValue('7');
+  await expect(page.getByLabel('A hint costs')).toHaveValue('');
+  await expect(page.getByLabel('Give students')).toHaveValue('A SCORM package');
+  await look(page, 'assignment-kept');
+});
+
+test("an assignment that is kept follows edits to the teacher's draft @sweep", async ({ page }) => {
+  const openForm = async (draft: string): Promise<void> => {
+    await page.evaluate((text) => localStorage.setItem('kubarium.lesson-draft', text), draft);
+    await press(page, 'Course');
+    await press(page, 'Make an assignment');
+  };
+  await page.goto(EMPTY);
+  await booted(page);
+  await openForm(LESSON);
+  await press(page, 'Add your draft');
+  await page.getByLabel('Points').fill('7');
+  await page.keyboard.press('Escape');
+  await openForm(LESSON.replace('Create', 'Please create'));
+  await expect(page.getByLabel('Points')).toHaveValue('7');
+  expect(readFileSync(await save(page, 'Save the assignment file'), 'utf8')).toContain('Please create');
 });
 
 test('homework on a cluster that the student creates is graded by replay', async ({ page, context }) => {

@@ -31,13 +31,17 @@ const LAB_MINUTES = 45;
 export function startText({ title, topology, files, hasStandIns, setup }: LabStart, goals?: string): string {
   const header = [`format: ${LESSON_FORMAT}`, `title: "${title}"`, `machines: ${machinesText(topology)}`];
   header.push(goals === undefined ? 'kind: start' : `minutes: ${LAB_MINUTES}`);
-  const script = `${hasStandIns ? 'stand-in --all\n' : ''}${setup}`.trim();
+  const script = `${hasStandIns ? 'stand-in --all\n' : ''}${setup}`.trimEnd();
   const parts = [`---\n${header.join('\n')}\n---`];
   if (script !== '') parts.push(block('setup', script));
   if (goals !== undefined) parts.push('Follow your lab sheet until all goals are met.', block(GOALS, goals.trim()));
   if (files.size > 0) parts.push(block('files', JSON.stringify(Object.fromEntries(files), null, 1)));
   return `${parts.join('\n\n')}\n`;
 }
+
+/** How many of the start's lines come before the teacher's own setup commands. */
+export const linesBeforeSetup = (start: LabStart): number =>
+  startText(start).split('\n').indexOf('```setup') + (start.hasStandIns ? 2 : 1);
 
 const block = (kind: string, body: string): string => `\`\`\`${kind}\n${body}\n\`\`\``;
 

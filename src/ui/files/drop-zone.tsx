@@ -2,6 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { usePage, useRun } from '../session/use-run.ts';
 import css from '../widgets/keeping.module.css';
 import { complain } from '../widgets/modal.tsx';
+import { addLabFiles } from './lab-files.ts';
 import { droppedFiles, takeFiles, type Picked } from './user-files.ts';
 
 interface Props {
@@ -23,8 +24,9 @@ export function DropZone({ take }: Props): ReactNode {
       setOver(type === 'dragover' || (type === 'dragleave' && relatedTarget !== null));
       if (type !== 'drop') return;
       if (take !== undefined) return void take(droppedFiles(dataTransfer));
+      const isForLab = run.view.getState().dialog === 'lab-start';
       droppedFiles(dataTransfer)
-        .then((files) => takeFiles(page, run, files))
+        .then((files) => (isForLab ? addLabFiles(run, files) : takeFiles(page, run, files)))
         .catch((error: unknown) => complain(run, error));
     };
     const listening = new AbortController();

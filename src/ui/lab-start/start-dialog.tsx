@@ -1,15 +1,23 @@
 import { useMemo, useState, type ChangeEvent, type ReactNode } from 'react';
-import { create, useStore } from 'zustand';
+import { useStore } from 'zustand';
 import { MAX_TITLE } from '../../course/homework/assignment.ts';
-import { checkedStart, courseFiles, pushCommands, startText, type LabStart } from '../../course/start.ts';
+import {
+  checkedStart,
+  courseFiles,
+  linesBeforeSetup,
+  pushCommands,
+  startText,
+  type LabStart,
+} from '../../course/start.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { linkWith, singleFile } from '../base/single-file.ts';
 import { FilePicker } from '../files/files-dialog.tsx';
-import { readPicked, type Picked } from '../files/user-files.ts';
+import { addLabFiles } from '../files/lab-files.ts';
 import { AssignmentDialog } from '../homework/assignment-dialog.tsx';
 import { slugOf } from '../homework/titles.ts';
 import { fragmentOf } from '../lessons/address.ts';
+import { useLabPreview } from '../lessons/lab-preview.ts';
 import { openLesson } from '../lessons/open-lesson.ts';
 import { visibleFiles } from '../session/laptop-files.ts';
 import { usePage, useRun } from '../session/use-run.ts';
@@ -17,19 +25,25 @@ import { CopiedText } from '../share/copied-text.tsx';
 import { ExportButton, saveSingleFile } from '../share/export-button.tsx';
 import css from '../share/share.module.css';
 import app from '../widgets/app.module.css';
+import { createKeptForm } from '../widgets/kept-form.ts';
 import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 
 const EXAMPLE_GOAL = '- Three web Pods are Ready\n  require count pods -l app=web --ready >= 3';
 
-/** The teacher's entries outlive the dialog, which closes for a drop and for a preview. */
-const useForm = create<Partial<LabStart> & { readonly isEmpty?: boolean; readonly goals?: string }>()(() => ({}));
+type Entries = Pick<LabStart, 'title' | 'hasStandIns' | 'setup'> & {
+  readonly isEmpty: boolean;
+  readonly goals: string;
+};
+
+const useForm = createKeptForm<Entries>('lab-start');
 
 const edit = (field: 'title' | 'setup' | 'goals') => (event: ChangeEvent<{ value: string } & Element>) =>
   useForm.setState({ [field]: event.target.value });
 
 /** A teacher prepares what students start with, and hands it out. */
 export function StartDialog(): ReactNode {
-  const { work, options, control } = useRun();
+  const run = useRun();
+  const { work, options } = run;
   const [lesson, setLesson] = useState<string>();
   const home = useStore(work.state, (state) => state.files);
   const { files, binaries } = useMemo(() => courseFiles(visibleFiles(home)), [home]);
@@ -37,9 +51,6 @@ export function StartDialog(): ReactNode {
   const { version = '', empty = false } = options.topology;
   const { title = 'Lab 1', isEmpty = empty === true, hasStandIns = false, setup = pushes, goals = '' } = useForm();
   const topology = empty || isEmpty ? { version, empty: isEmpty, cloud: true } : options.topology;
-  const addFolder = async (picked: Picked[]): Promise<void> => {
-    for (const [path, text] of await readPicked(picked)) void control.file(path, text);
-  };
   if (lesson !== undefined) return <AssignmentDialog lesson={lesson} />;
   return (
     <Modal title="Use your lab sheet">
@@ -49,7 +60,7 @@ export function StartDialog(): ReactNode {
           <input maxLength={MAX_TITLE} value={title} onChange={edit('title')} />
         </label>
         <div className={css.buttons}>
-          <FilePicker label="Add a folder" take={addFolder} folder />
+          <FilePicker label="Add a folder" take={(picked) => addLabFiles(run, picked)} folder />
           <span role="status">Students get {counted(files.size, 'file')} from the laptop’s home directory.</span>
         </div>
         <p>
@@ -104,6 +115,11 @@ function Handouts(props: { start: LabStart; goals: string; assign: (lesson: stri
   };
   const copy = (): void => setLink({ text, url: linkWith(fragmentOf({ text: checkedStart(text) })) });
   const save = () => saveSingleFile(slugOf(props.start.title), { kind: 'lesson', text: checkedStart(text) });
+  const preview = (): void => {
+    const head = startText({ ...props.start, files: new Map() });
+    useLabPreview.setState({ head, linesBeforeSetup: linesBeforeSetup(props.start) });
+    void openLesson(page, { text: checkedStart(text) });
+  };
   const assign = (): void => props.assign(checkedStart(startText(props.start, props.goals)));
   return (
     <>
@@ -111,7 +127,7 @@ function Handouts(props: { start: LabStart; goals: string; assign: (lesson: stri
         {!singleFile && button('Copy a link', copy, app.main)}
         <ExportButton label="Save as HTML" isMain={Boolean(singleFile)} save={save} />
         {button('Make an assignment', assign)}
-        {button('Preview', () => openLesson(page, { text: checkedStart(text) }))}
+        {button('Preview', preview)}
         {button('Close', () => closeDialog(run), css.end)}
       </div>
       {link?.text === text && <CopiedText name="link to this start" text={link.url} click={link} />}

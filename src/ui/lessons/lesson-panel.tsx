@@ -8,6 +8,7 @@ import { usePage, useRun, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
 import { KeyTerms } from '../glossary/definitions.tsx';
 import { entryAfter } from './catalogue.ts';
+import { isLabPreview } from './lab-preview.ts';
 import css from './lesson.module.css';
 import { LessonText } from './lesson-text.tsx';
 import { openLesson, openSurprise } from './open-lesson.ts';
@@ -43,7 +44,7 @@ export function LessonPanel(): ReactNode {
 function Lesson({ player }: Props): ReactNode {
   const { phase, trial, solution } = useStore(player.state);
   const { position } = player;
-  const { lesson, name, isDraft, isSurprise, homework } = player.opening;
+  const { lesson, name, text, isDraft, isSurprise, homework } = player.opening;
   const title = isSurprise === true && phase !== 'end' ? 'A surprise exercise' : lesson.title;
   const step = phase === 'steps' ? position : undefined;
   const stage = trial !== undefined ? 'trial' : solution === 'running' ? 'act' : (step?.stage ?? phase);
@@ -67,7 +68,7 @@ function Lesson({ player }: Props): ReactNode {
         max={lesson.steps.length}
         value={phase === 'end' ? lesson.steps.length : (step?.index ?? 0) + (step?.stage === 'reveal' ? 1 : 0)}
       />
-      {name === undefined && <Origin isDraft={isDraft} />}
+      {name === undefined && <Origin text={text} isDraft={isDraft} />}
       {homework !== undefined && <HomeworkLine student={homework.student} />}
       <Body player={player} />
       <p className="visually-hidden" role="status">
@@ -77,8 +78,17 @@ function Lesson({ player }: Props): ReactNode {
   );
 }
 
-function Origin({ isDraft }: { readonly isDraft: boolean }): ReactNode {
+function Origin({ text, isDraft }: { readonly text: string; readonly isDraft: boolean }): ReactNode {
   const set = useView((view) => view.set);
+  if (isLabPreview(text))
+    return (
+      <p className={css.origin}>
+        This is a preview of your lab.{' '}
+        <button type="button" className={css.link} onClick={() => set({ dialog: 'lab-start' })}>
+          Back to the form
+        </button>
+      </p>
+    );
   return (
     <p className={css.origin}>
       {isDraft ? 'This is a preview of your draft. ' : 'This lesson comes from a file or link.'}

@@ -16,6 +16,7 @@ import { replayPool } from '../session/replay-pool.ts';
 import { BUILDER } from './address.ts';
 import type { JudgedRun } from './judged-run.ts';
 import { Judges } from './judges.ts';
+import { lineName } from './lab-preview.ts';
 import { disownSetUp, openRun, recordingUntil, setUp, workOf, type Opening } from './lesson-run.ts';
 import { Pace, skipLimitOf, skipToNextGoal, skipWait } from './pace.ts';
 import { keepPlace, NO_HELP, type Guesses, type Help, type Place, type Resume } from './place.ts';
@@ -130,7 +131,7 @@ export class Player {
     showLayout('work');
     for (const panel of ['dock', 'editor', 'records', 'lesson'] as const) openPanel(panel, true);
     this.ready = this.#begin(resume).catch((error: unknown) =>
-      this.state.setState({ phase: 'failed', problem: textOf(error) }),
+      this.state.setState({ phase: 'failed', problem: this.#textOf(error) }),
     );
   }
 
@@ -246,7 +247,7 @@ export class Player {
         edit: () => file && shown.run.view.getState().set({ left: { kind: 'editor', file } }),
       });
     } catch (error) {
-      this.state.setState({ problem: textOf(error) });
+      this.state.setState({ problem: this.#textOf(error) });
     }
   }
 
@@ -377,7 +378,7 @@ export class Player {
           this.#change();
         },
         (error: unknown) => {
-          if (!this.#ending.signal.aborted) this.state.setState({ proofProblem: textOf(error) });
+          if (!this.#ending.signal.aborted) this.state.setState({ proofProblem: this.#textOf(error) });
         },
       );
   }
@@ -456,7 +457,7 @@ export class Player {
     if (this.state.getState().solution === 'running') return;
     this.state.setState({ solution: 'running', problem: undefined });
     const { isShown, error } = await this.#scripts.play(script, starts, index);
-    const problem = error === undefined ? undefined : `The solution failed. ${textOf(error)}`;
+    const problem = error === undefined ? undefined : `The solution failed. ${this.#textOf(error)}`;
     this.#needsPace ||= isShown;
     if (isShown) this.#change({ solution: 'shown', problem });
   }
@@ -524,8 +525,9 @@ export class Player {
     this.#pace.release();
     usePresentQuestion.setState({ facts: {} }, true);
   }
-}
 
-function textOf(error: unknown): string {
-  return error instanceof ScriptError ? `Line ${error.line} of the lesson: ${error.message}` : messageOf(error);
+  #textOf(error: unknown): string {
+    if (!(error instanceof ScriptError)) return messageOf(error);
+    return `${lineName(this.opening.text, error.line)}: ${error.message}`;
+  }
 }
