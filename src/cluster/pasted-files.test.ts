@@ -18,6 +18,16 @@ it.each([
     /found character that cannot start any token\nhint: STDIN, line 3: this line is indented with a tab/,
   ],
   [
+    'cp map.yaml map.yaml.txt; kubectl apply -f map.yaml.txt',
+    'apiVersion: v1\nmetadata:\n\tname: a\n',
+    /\nhint: map.yaml.txt, line 3: this line is indented with a tab/,
+  ],
+  [
+    'cp map.yaml map.json; kubectl apply -f map.json',
+    '{"apiVersion": "v1",\n"kind": “ConfigMap”}\n',
+    /\nhint: map.json, line 2: a curly quote/,
+  ],
+  [
     'docker push map.yaml',
     '```yaml\nimage: a/b:1\n```\n',
     /^docker: .*\nhint: map.yaml, line 1: this Markdown code fence/,
@@ -27,7 +37,12 @@ it.each([
     'kind: ClusterConfiguration\napiServer:\n  – name: a\n    value: b\n',
     /\nhint: map.yaml, line 3: a long dash/,
   ],
-  ['docker push -q map.yaml', '# The shop\n---\nimage: a/shop:1\n', /^a\/shop:1\n$/],
+  ['docker push -q map.yaml', '# The shop\n---\nimage: a/shop:1\n---\n# The end\n', /^a\/shop:1\n$/],
+  [
+    'docker push map.yaml',
+    '---\nimage: a/b:1\n---\nimage: a/c:1\n',
+    /^docker: map.yaml: the file has 2 YAML documents.*\n$/,
+  ],
   [
     'docker build -q -t curly -f map.yaml .',
     'FROM busybox\nCMD [“sleep”, “9”]\n',

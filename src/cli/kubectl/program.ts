@@ -30,7 +30,7 @@ export interface Installation {
 
 type Downloader = KubectlIo['download'];
 
-/** Gets each YAML file that a command reads, and its standard input. */
+/** Gets each YAML or JSON file that a command reads, each manifest with another name, and its standard input. */
 type OnRead = (name: string, text: string) => void;
 
 /** The connections that one command has made, and the settings of the last. */
@@ -147,7 +147,7 @@ function kubectlIo(
       read(path) {
         if (fs.kind(task.path(path)) !== 'file') return undefined;
         const text = fs.read(task.path(path));
-        if (/\.ya?ml$/.test(path)) onRead?.(path, text);
+        if (/\.(?:ya?ml|json)$/.test(path) || /^apiVersion:/m.test(text)) onRead?.(path, text);
         return text;
       },
       list: (path) => (fs.kind(task.path(path)) === 'directory' ? fs.list(task.path(path)) : undefined),

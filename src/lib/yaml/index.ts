@@ -4,7 +4,15 @@ export { emitYaml } from './emit.ts';
 export { emitKyaml } from './kyaml.ts';
 export { MAX_ALIASES, MAX_LENGTH, parseChecked } from './limits.ts';
 export * from './mistakes.ts';
-export { firstYamlDocument, parseNewerYaml, parseYaml, repeatedKeys, splitYamlDocuments, YamlError } from './parse.ts';
+export {
+  firstYamlDocument,
+  nonEmptyYamlDocuments,
+  parseNewerYaml,
+  parseYaml,
+  repeatedKeys,
+  splitYamlDocuments,
+  YamlError,
+} from './parse.ts';
 export { readYaml } from './read-cached.ts';
 export { plainIsString, resolvePlain } from './scalar.ts';
 export type { YamlNode } from './tree.ts';

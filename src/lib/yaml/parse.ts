@@ -27,9 +27,11 @@ export function splitYamlDocuments(text: string): string[] {
 }
 
 /** Skips the empty document before a leading `---`, and documents that have only comments. */
-export function firstYamlDocument(text: string): string {
-  return splitYamlDocuments(text).find((document) => /^\s*[^#\s]/m.test(document)) ?? '';
+export function nonEmptyYamlDocuments(text: string): string[] {
+  return splitYamlDocuments(text).filter((document) => /^\s*[^#\s]/m.test(document));
 }
+
+export const firstYamlDocument = (text: string): string => nonEmptyYamlDocuments(text)[0] ?? '';
 
 /** `line 3: key "a" already set in map` for every repeated key. Models go-yaml's strict mode. */
 export function repeatedKeys(text: string): string[] {

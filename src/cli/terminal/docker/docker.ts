@@ -1,6 +1,6 @@
 import { MANIFEST_TYPE } from '../../../api/build.ts';
 import { isObject } from '../../../lib/json.ts';
-import { firstYamlDocument, parseYaml, YamlError } from '../../../lib/yaml/index.ts';
+import { nonEmptyYamlDocuments, parseYaml, YamlError } from '../../../lib/yaml/index.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { refuse } from '../../../unix/commands/refuse.ts';
 import type { Command, Task } from '../../../unix/task.ts';
@@ -29,14 +29,19 @@ async function pushFile(task: Task, file: string, isQuiet: boolean): Promise<num
     await task.printError(`docker: ${file}: ${text}\n`);
     return 1;
   };
+  const documents = nonEmptyYamlDocuments(task.fs.read(task.path(file)));
   let image: unknown;
   try {
-    image = parseYaml(firstYamlDocument(task.fs.read(task.path(file))));
+    image = parseYaml(documents[0] ?? '');
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
     return fail(error.message);
   }
   if (!isObject(image)) return fail('the file must have fields such as image and ports');
+  if (documents.length > 1)
+    return fail(
+      `the file has ${documents.length} YAML documents, but can describe only one image. Give each document its own file`,
+    );
   return pushed(task, String(image['image'] ?? ''), image, isQuiet, file);
 }
 
