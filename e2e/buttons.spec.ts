@@ -91,8 +91,12 @@ test('the dashboard sets the image of one container', async () => {
     initContainers: [{ name: 'init', image: 'busybox' }],
   };
   await run(cluster, `kubectl patch deploy hello -p '${JSON.stringify({ spec: { template: { spec } } })}'; clear`);
-  await chooseInDashboard('deployments', /dev hello/);
+  await chooseInDashboard('deployments', /default hello/);
   await action('Set image').click();
+  await expect(page.getByRole('alertdialog')).toContainText('deployments/hello in default');
+  // The open question must not pass its values on to the Deployment of the same name.
+  await page.getByRole('row', { name: /dev hello/ }).click();
+  await page.getByTitle('Set image (i)').click();
   await expect(page.getByRole('textbox', { name: 'image of init' })).toHaveValue('busybox');
   await page.getByRole('textbox', { name: 'image of nginx' }).fill('nginx:1.27');
   await picture('set-image');

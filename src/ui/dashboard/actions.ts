@@ -32,10 +32,10 @@ const is =
   ({ plural, group }: ApiResource): boolean =>
     plurals.includes(plural) && !group.includes('.');
 
-/** `deployments/web`, or `3 deployments` */
+/** `deployments/web in dev`, or `3 deployments` */
 function nameOf(...[first, ...others]: readonly Reference[]): string {
   const kind = first?.type.split('.')[0] ?? '';
-  if (others.length === 0) return `${kind}/${first?.name ?? ''}`;
+  if (others.length === 0) return `${kind}/${first?.name ?? ''}${first?.namespace ? ` in ${first.namespace}` : ''}`;
   return `${others.length + 1} ${others.every(({ type }) => type === first?.type) ? kind : 'objects'}`;
 }
 
@@ -236,14 +236,12 @@ export const ACTIONS: readonly Action[] = [
     changes: true,
     many: true,
     applies: can('delete'),
-    run(cluster, about, all) {
-      const one = all.length === 1 && about.namespace !== '' ? ` in ${about.namespace}` : '';
+    run: (cluster, _, all) =>
       ask({
-        text: `Delete ${nameOf(...all)}${one}?`,
+        text: `Delete ${nameOf(...all)}?`,
         confirm: 'Delete',
         run: () => void perform(cluster, ...inNamespaces(all, (names) => ['delete', ...names, '--wait=false'])),
-      });
-    },
+      }),
   },
 ];
 

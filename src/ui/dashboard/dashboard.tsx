@@ -48,7 +48,9 @@ export function Dashboard({ cluster, readOnly, roomy, waits, leave }: DashboardP
     >
       <Toolbar cluster={cluster} kinds={kinds} readOnly={readOnly} />
       {waits}
-      {question !== undefined && <QuestionBar key={question.text} question={question} />}
+      {question !== undefined && (
+        <QuestionBar key={JSON.stringify([question.text, question.fields])} question={question} />
+      )}
       {question === undefined && said !== undefined && <SaidBar {...said} />}
       {kinds.error !== undefined && <Problem text={kinds.error} />}
       {help ? (

@@ -278,7 +278,7 @@ export function QuestionBar({ question }: { readonly question: Question }): Reac
       <span>{text}</span>
       {fields.map(({ label, type }, index) => (
         <label key={label}>
-          {fields.length > 1 && <span translate="no">{label} </span>}
+          {fields.length > 1 && <span translate="no">{label}</span>}
           <input
             autoFocus={index === 0}
             type={type}
