@@ -150,6 +150,7 @@ describe('the flags of the timeline', () => {
     'kubectl --namespace=a create configmap mine --from-literal=a=b',
     'k -n a create configmap mine',
     'kubectl --context b create -na configmap mine',
+    'command kubectl create configmap mine -n a',
   ])('mark commands that wrote, with their first words: %s', (line) => {
     const model = recorded([{ key: '/registry/configmaps/a/mine', value: {}, line }]);
     const action = { by: 'terminal', line: 'kubectl get pods' } as const;

@@ -67,6 +67,7 @@ export function commandText({ action }: Command): string {
   // Otherwise, every kubeadm command would read `ssh cp-1 sudo`.
   const words = code
     .trim()
+    .replace(/^command (?=\w)/, '')
     .replace(/^(?:ssh \S+ )?sudo (?=kubeadm )/, '')
     .replace(/^(?:k|kubectl|helm) .*/, (line) => line.replaceAll(SCOPE_FLAGS, ''))
     .split(/\s+/);
