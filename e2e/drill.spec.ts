@@ -8,7 +8,7 @@ import { choose as chooseInMenu, openCluster, run, SMALL } from './cluster-page.
 
 const FILES = {
   'shop.yaml': SAMPLE_SHOP.files['shop.yaml']?.replace('replicas: 2', 'replicas: 1') ?? '',
-  'secret.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: { name: key }\n',
+  'secret.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: { name: key }\nstringData: { password: hunter2-canary }\n',
   'drill.yaml': `format: kubarium-drill/1
 machines: { workers: 2, zones: 1 }
 skip: [drain, rollout, bad-rollout, machine, zone, control-plane, rush]

@@ -29,6 +29,10 @@ export interface DrillInput {
   /** Default: `IMPLIED_VERSION`. */
   readonly kubernetesVersion?: MinorVersion;
   readonly helm?: HelmOptions;
+  /** The dropped folder that holds the files, with its slash. The paths in patches start with it. */
+  readonly folder?: string;
+  /** The files that lost their Secrets' values in a link or in the browser's storage. They must not overwrite the originals. */
+  readonly redacted?: readonly string[];
 }
 
 /** How to render the chart among the input's paths. */

@@ -11,11 +11,15 @@ import type {
   UnjudgedObject,
   WarningId,
 } from '../result.ts';
+import type { Secrets } from '../secrets/find.ts';
 
 export interface Application {
   readonly name: string;
   readonly version: MinorVersion;
+  /** `files` and `objects` keep the Secrets' values, because patches are made from them. What reaches the cluster has replacements. */
   readonly files: DrillFiles;
+  readonly secrets: Secrets;
+  readonly folder?: string | undefined;
   /** The absolute path of the rendered chart among `files`. */
   readonly chartPath?: string;
   /** The user's objects without the skipped ones. Their images and probes are as written. */

@@ -4,6 +4,7 @@ import { withoutNulls } from '../../cli/kubectl/apply-object.ts';
 import { at, str } from '../../cli/kubectl/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { NO_BREAK_PROBLEM, NO_BREAK_SPACE } from '../../lib/yaml/index.ts';
+import { isVariable } from '../secrets/public-values.ts';
 import type { SourceObject } from './application.ts';
 import type { InputNotes } from './notes.ts';
 import type { FieldPath } from '../../lib/source-lines/outline.ts';
@@ -26,8 +27,12 @@ export function decodeFields(
   isStrict: boolean,
   notes: InputNotes,
 ): JsonObject {
-  const invalid = (path: FieldPath, message: string) =>
-    notes.error(source, `${fieldName(path)}: ${valueProblem(at(object, ...path), message)}`, path);
+  const invalid = (path: FieldPath, message: string) => {
+    const value = at(object, ...path);
+    // Part of a password may look like a variable, which the message would quote.
+    const isSecret = source.kind === 'Secret' && path[0] === 'data' && !isVariable(str(value));
+    return notes.error(source, `${fieldName(path)}: ${valueProblem(isSecret ? '' : value, message)}`, path);
+  };
   const [variable] = fieldsWithVariables(object);
   if (variable !== undefined) throw invalid(variable, '');
   let decoded: Decoded;

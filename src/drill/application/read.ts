@@ -3,7 +3,9 @@ import { labelsOf, record, str, withValue } from '../../cli/kubectl/object.ts';
 import { sortBy } from '../../lib/order.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import type { DrillInput } from '../result.ts';
-import { DrillInputError, type Application, type DrillWorkload } from './application.ts';
+import { findSecrets } from '../secrets/find.ts';
+import { SecretReplacements } from '../secrets/replacements.ts';
+import { DrillInputError, type Application, type DrillWorkload, type InputDocument } from './application.ts';
 import { kedaAutoscaler } from './autoscalers.ts';
 import { readDocuments } from './documents.ts';
 import { fail, readDrillFile, type DescribedImage } from './drill-file.ts';
@@ -26,8 +28,45 @@ const FIRST = ['Namespace', 'StorageClass', 'PersistentVolume', 'ClusterRole', '
 /** Throws DrillInputError. */
 export async function readApplication(input: DrillInput): Promise<Application> {
   const notes = new InputNotes(input);
+  let documents: InputDocument[] = [];
+  const secrets = () =>
+    findSecrets(
+      input,
+      documents.map(({ object }) => object),
+    );
+  try {
+    documents = await readDocuments(input, notes);
+    return withReplacedSecrets({ ...applicationOf(input, documents, notes), secrets: secrets() });
+  } catch (error) {
+    if (!(error instanceof DrillInputError)) throw error;
+    // Parsers and templates quote the text that they reject.
+    throw new DrillInputError(new SecretReplacements(secrets()).inText(error.message), { location: error.location });
+  }
+}
+
+function withReplacedSecrets(application: Application): Application {
+  const replacements = new SecretReplacements(application.secrets);
+  const inTexts = <T extends { readonly text: string }>(items: readonly T[]): T[] =>
+    items.map((item) => ({ ...item, text: replacements.inText(item.text) }));
+  return {
+    ...application,
+    applied: application.applied.map((object) => replacements.inObject(object)),
+    standIns: application.standIns.map((image) => replacements.inStrings(image)),
+    // Routes reach the cluster from here, and no patch edits them.
+    objects: application.objects.map((source) =>
+      ROUTING_KINDS.includes(source.kind) ? { ...source, object: replacements.inObject(source.object) } : source,
+    ),
+    assumptions: inTexts(application.assumptions),
+    warnings: inTexts(application.warnings),
+  };
+}
+
+function applicationOf(
+  input: DrillInput,
+  documents: readonly InputDocument[],
+  notes: InputNotes,
+): Omit<Application, 'secrets'> {
   const { assumptions } = notes;
-  const documents = await readDocuments(input, notes);
   const drillFile = readDrillFile(
     documents.filter(({ origin }) => origin === 'drill-file'),
     input.files,
@@ -76,6 +115,7 @@ export async function readApplication(input: DrillInput): Promise<Application> {
     name: applicationName(workloads),
     version: notes.release.version,
     files: input.files,
+    folder: input.folder,
     ...(notes.chartPath !== undefined && { chartPath: notes.chartPath }),
     objects: objects.map(({ value: _, ...source }) => source),
     applied: sortBy(withStaticClasses(all), (value) => applyOrder(str(value, 'kind'))),

@@ -8,7 +8,8 @@ import type { Container, IntOrString, PodSpec, ServiceSpec } from '../../api/typ
 import { annotationsOf, bool, labelsOf, list, num, record, str, withValue } from '../../cli/kubectl/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import type { CustomImage } from '../../oci/custom-image.ts';
-import type { DrillWorkload } from './application.ts';
+import { holdsConfiguration } from '../secrets/find.ts';
+import type { DrillWorkload, SourceObject } from './application.ts';
 import { objectText, type Assumptions } from './assumptions.ts';
 import { autoscaledReplicas } from './autoscalers.ts';
 import type { DescribedImage } from './drill-file.ts';
@@ -74,10 +75,12 @@ export function adaptWorkload(
   const portable = withKnownTopologyKeys(withoutAddons(written, owner, assumptions), assumptions);
   const placed = { ...machines.pod(portable), ...(written.volumes && { volumes }) };
   const needs = podDependencies(namespace, placed);
+  const isNeeded = (object: SourceObject): boolean => needs.some((need) => objectText(need) === objectText(object));
   const isComplete =
     claims.length === 0 &&
     (written.volumes ?? []).every(isFromManifests) &&
-    !needs.some((need) => need.keys !== undefined && isMissing(objects, need));
+    !needs.some((need) => need.keys !== undefined && isMissing(objects, need)) &&
+    !objects.some((object) => isNeeded(object) && holdsConfiguration(object.value));
   const targets = targetPorts(namespace, podLabels, objects);
   const endsAlone = (written.restartPolicy ?? 'Always') !== 'Always' || 'helm.sh/hook' in annotationsOf(value);
   const isJob = kind.endsWith('Job') || (kind === 'Pod' && endsAlone && targets.length === 0);

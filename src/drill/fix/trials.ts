@@ -38,13 +38,13 @@ export class FixTrials {
     this.failures = input.only ?? FAILURE_NAMES;
     this.#input = input;
     this.#drill = drill;
-    this.#done = [{ patch: '', failures: this.failures, result: before }];
+    this.#done = [{ patch: '{}', failures: this.failures, result: before }];
   }
 
   /** The result may cover more failures than `only`. It always comes from a single drill. */
   async run(steps: readonly RemedyStep[], only = this.#input.only): Promise<DrillResult> {
     const draft = new ManifestDraft(this.application, steps);
-    const patch = draft.diff();
+    const patch = JSON.stringify(draft.files);
     const failures = only ?? FAILURE_NAMES;
     const known = this.#done.find(
       (trial) => trial.patch === patch && failures.every((name) => trial.failures.includes(name)),

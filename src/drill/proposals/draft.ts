@@ -1,12 +1,11 @@
-import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { record, str } from '../../cli/kubectl/object.ts';
 import type { Json } from '../../lib/json.ts';
-import { withStoppedClock } from '../../lib/stopped-clock.ts';
 import type { Application, DrillWorkload, SourceObject } from '../application/application.ts';
 import { isSameWorkload } from '../causes/finding.ts';
 import type { DrillFiles, DrillPatch } from '../result.ts';
 import { withChange } from './edit-document.ts';
 import { editFiles, type ObjectEdit } from './edit-files.ts';
+import { patchText } from './patch.ts';
 import type { RemedyStep } from './plan.ts';
 import type { RemedyEdit, WorkloadContext } from './remedy.ts';
 
@@ -21,7 +20,9 @@ export interface ChartDraft extends DrillPatch {
 }
 
 /** Without `chart`, objects that come from templates can't be changed. */
-export type DraftSource = Pick<Application, 'files' | 'objects' | 'workloads'> & { readonly chart?: ChartDraft };
+export type DraftSource = Pick<Application, 'files' | 'folder' | 'secrets' | 'objects' | 'workloads'> & {
+  readonly chart?: ChartDraft;
+};
 
 export const UNEDITABLE = 'the drill cannot safely edit its manifest';
 
@@ -72,17 +73,9 @@ export class ManifestDraft {
     return { workload: this.#edited(current), objects: objects.flatMap(withCompanion) };
   }
 
-  /** `git apply` needs the mark of a missing last line break, which lib/unified-diff does not write. */
   diff(): string {
-    const options = { context: 3, headerOptions: FILE_HEADERS_ONLY };
-    const diffs = Object.entries(this.files).map(([path, after]) => {
-      const before = this.#application.files[path];
-      const from = before === undefined ? '/dev/null' : `a/${path}`;
-      return withStoppedClock(() =>
-        createTwoFilesPatch(from, `b/${path}`, before ?? '', after, undefined, undefined, options),
-      );
-    });
-    return diffs.join('');
+    const { files, secrets, folder } = this.#application;
+    return patchText(files, this.files, secrets, folder);
   }
 
   #add(step: RemedyStep): void {

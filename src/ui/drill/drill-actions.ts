@@ -22,6 +22,7 @@ import {
   type DrillWork,
 } from './drill-store.ts';
 import { withOnlyChart } from './sources.ts';
+import { withSafeNames } from './without-secrets.ts';
 
 let running = new AbortController();
 
@@ -90,6 +91,14 @@ export function chooseValues(part: HelmOptions): void {
 export function replaceFiles(edit: (files: DrillFiles) => DrillFiles): void {
   change({ id: newId() });
   editManifests(edit);
+}
+
+/** Files from the user's computer have their Secrets' values again. */
+export function addFiles({ files, folder }: DrillInput): void {
+  const { redacted: before = [], ...input } = useDrill.getState().work?.input ?? { files: {} };
+  const redacted = before.filter((path) => !Object.hasOwn(files, path));
+  const added = { ...(folder !== undefined && { folder }), ...input, files: { ...input.files, ...files } };
+  change({ id: newId(), input: redacted.length === 0 ? added : { ...added, redacted } });
 }
 
 export async function startDrill(): Promise<void> {
@@ -183,8 +192,8 @@ export function closeFix(): void {
   if (attempt) change({ attempt: { ...attempt, fix: undefined } });
 }
 
-export async function copyToLaptop(run: Run, files: DrillFiles): Promise<void> {
-  for (const [path, text] of Object.entries(files)) {
+export async function copyToLaptop(run: Run, input: DrillInput): Promise<void> {
+  for (const [path, text] of Object.entries(withSafeNames(input.files, input))) {
     if (!(await run.control.file(path, text)))
       throw new Error(`Could not copy ${path} to the laptop. ${run.view.getState().toast?.text ?? ''}`);
     // The editor shows it at once, also while a paused laptop has not written the file.

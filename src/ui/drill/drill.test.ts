@@ -3,9 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { readApplication } from '../../drill/application/read.ts';
 import { imageYaml } from '../../cli/terminal/samples/image.ts';
 import { seal } from '../../lib/sealed-text.ts';
-import { filesWithSecrets, MAX_DRILL_LINK_BYTES, parseKeptDrills, sealDrill, unsealDrill } from './stored-manifests.ts';
+import {
+  filesWithCredentials,
+  MAX_DRILL_LINK_BYTES,
+  parseKeptDrills,
+  sealDrill,
+  unsealDrill,
+} from './stored-manifests.ts';
 import { SAMPLE_SHOP } from './sample-shop.ts';
-import { pathChoices, pickedManifests, withOwnImages, valuesChoices, withOnlyChart } from './sources.ts';
+import { pathChoices, pickedInput, withOwnImages, valuesChoices, withOnlyChart } from './sources.ts';
 import { fromTabJson, toTabJson } from './tab-json.ts';
 import { stripInWords } from './words.ts';
 
@@ -43,15 +49,21 @@ describe('stored manifests', () => {
     ['shpo', 'There is no sample "shpo"'],
   ])('names the mistake of the link %s', (link, message) => expect(() => unsealDrill(link)).toThrow(message));
 
-  it('finds the files that may hold secrets', () => {
-    const secret = { a: 'kind: Secret', b: '{"kind":"Secret"}', c: 'secretGenerator:', 'prod.env': 'A=1' };
-    expect(filesWithSecrets({ ...SAMPLE_SHOP.files, ...secret })).toEqual(Object.keys(secret));
+  it('finds the files that may hold passwords outside of Secrets', () => {
+    const secret = { a: '# kind: Secret', b: 'DB_PASSWORD', 'db.tgz': '' };
+    expect(filesWithCredentials({ ...SAMPLE_SHOP.files, ...secret })).toEqual(Object.keys(secret));
   });
 });
 
 describe('the files of a drill', () => {
+  it("keeps a dropped folder's name for the patch, unless it is the repository", () => {
+    const input = pickedInput(new Map([['k8s/a', '']]));
+    expect(unsealDrill(sealDrill(input) ?? '')).toEqual({ files: { a: '' }, folder: 'k8s/' });
+    expect(pickedInput(new Map([['shop/k8s/a', '']]), ['shop/.git'])).toEqual({ files: { 'k8s/a': '' } });
+  });
+
   it('cuts only a folder that holds all files, and leaves out binary ones', () => {
-    const paths = (files: Record<string, string>) => Object.keys(pickedManifests(new Map(Object.entries(files))));
+    const paths = (files: Record<string, string>) => Object.keys(pickedInput(new Map(Object.entries(files))).files);
     expect(paths({ 'k8s/a': '', 'k8s/base/b': '', 'k8s/logo': '\0' })).toEqual(['a', 'base/b']);
     expect(paths({ 'base/a': '', 'prod/b': '' })).toEqual(['base/a', 'prod/b']);
   });
@@ -61,7 +73,7 @@ describe('the files of a drill', () => {
       ...SAMPLE_SHOP.files,
       'api.yaml.tpl': 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {{ name }}\n',
     };
-    const files = pickedManifests(new Map(Object.entries(picked)));
+    const files = pickedInput(new Map(Object.entries(picked))).files;
     expect((await readApplication({ files })).unjudged).toMatchObject([{ file: 'api.yaml.tpl' }]);
   });
 
@@ -73,7 +85,7 @@ describe('the files of a drill', () => {
       'shop/values.yaml': '',
       'shop/prod.yaml': '',
     };
-    const input = withOnlyChart({ files: pickedManifests(new Map(Object.entries(files))) });
+    const input = withOnlyChart({ files: pickedInput(new Map(Object.entries(files))).files });
     expect(input).toEqual({ files, paths: ['shop'] });
     expect(valuesChoices(input)).toEqual(['shop/prod.yaml']);
     expect(withOnlyChart({ files: { ...files, ...SAMPLE_SHOP.files } }).paths).toBeUndefined();
@@ -92,7 +104,7 @@ describe('the files of a drill', () => {
     const own = imageYaml.replace('team/shop:1.0', 'shop:2.1').replace(/# (?=request:|login:)/g, '');
     const laptop = new Map(Object.entries({ 'own.yaml': own, 'image.yaml': imageYaml, 'bad.yaml': 'image: [' }));
     const all = withOwnImages(files, laptop);
-    expect(filesWithSecrets(all)).toEqual([]);
+    expect(filesWithCredentials(all)).toEqual([]);
     expect((await readApplication({ files: all })).workloads).toMatchObject([{ costsKnown: true }]);
   });
 

@@ -14,7 +14,7 @@ import {
 import { saveDrillFiles, takeDrillFiles } from './drill-files.ts';
 import { useDrill, type DrillWork } from './drill-store.ts';
 import css from './drill.module.css';
-import { DrillButton, DrillHead } from './parts.tsx';
+import { DrillButton, DrillHead, RedactedNote } from './parts.tsx';
 import { PathChoice } from './path-choice.tsx';
 import { ValuesChoice } from './values-choice.tsx';
 
@@ -74,15 +74,18 @@ export function EditManifests({ work }: { readonly work: DrillWork }): ReactNode
             Remove this file
           </DrillButton>
         )}
-        <DrillButton onClick={() => saveDrillFiles(files)}>Save the files</DrillButton>
+        <DrillButton onClick={() => saveDrillFiles(files, work.input)}>Save the files</DrillButton>
         {work.isFromLaptop && (
-          <DrillButton onClick={() => void copyToLaptop(run, files).then(() => setCopied(files), showDrillProblem)}>
+          <DrillButton
+            onClick={() => void copyToLaptop(run, work.input).then(() => setCopied(files), showDrillProblem)}
+          >
             Copy to the laptop
           </DrillButton>
         )}
         {!work.isFromLesson && <VersionChoice version={work.input.kubernetesVersion ?? IMPLIED_VERSION} />}
         <small role="status">{copied === files && 'Copied.'}</small>
       </div>
+      <RedactedNote input={work.input} />
       <PathChoice input={work.input} />
       <ValuesChoice input={work.input} />
       <Boundary part="The editor" loading={<small>Loading the editor…</small>}>

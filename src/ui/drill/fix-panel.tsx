@@ -1,20 +1,21 @@
 import type { ReactNode } from 'react';
-import type { FixResult } from '../../drill/result.ts';
+import type { DrillInput, FixResult } from '../../drill/result.ts';
 import { downloadFile } from '../files/user-files.ts';
 import { applyFix, closeFix, undoFix } from './drill-actions.ts';
 import { saveDrillFiles } from './drill-files.ts';
 import css from './drill.module.css';
-import { DrillButton } from './parts.tsx';
+import { DrillButton, RedactedNote } from './parts.tsx';
 import { cellCounts, unfixedLines } from './words.ts';
 
 interface Props {
   readonly fix: FixResult;
+  readonly input: DrillInput;
   readonly isApplied: boolean;
   /** The manifests have changed since, so applying or undoing the patch would overwrite edits. */
   readonly isStale: boolean;
 }
 
-export function FixPanel({ fix, isApplied, isStale }: Props): ReactNode {
+export function FixPanel({ fix, input, isApplied, isStale }: Props): ReactNode {
   const hasPatch = fix.patch !== '';
   const title = isApplied ? 'The patch is applied to the copy in this browser' : 'A tested patch is ready';
   return (
@@ -26,12 +27,19 @@ export function FixPanel({ fix, isApplied, isStale }: Props): ReactNode {
             <DrillButton isMain={!isApplied} disabled={isStale} onClick={isApplied ? undoFix : applyFix}>
               {isApplied ? 'Undo the patch' : 'Apply the patch'}
             </DrillButton>
-            <DrillButton onClick={() => saveDrillFiles(fix.files)}>Save the changed files</DrillButton>
+            <DrillButton onClick={() => saveDrillFiles(fix.files, input)}>Save the changed files</DrillButton>
             <DrillButton onClick={() => downloadFile('drill.patch', fix.patch)}>Save the patch</DrillButton>
           </>
         )}
         <DrillButton onClick={closeFix}>{hasPatch && !isApplied ? 'Discard' : 'Close'}</DrillButton>
       </div>
+      {hasPatch && (
+        <small>
+          To apply the saved patch, run <code>git apply drill.patch</code> in the folder that contains{' '}
+          <code>{input.folder ?? Object.keys(fix.files)[0]?.replace(/\/.*/, '/')}</code>.
+        </small>
+      )}
+      {hasPatch && <RedactedNote input={input} />}
       <details open={!isApplied}>
         <summary>
           Before: {cellCounts(fix.before)}. <b>After: {cellCounts(fix.after)}.</b>

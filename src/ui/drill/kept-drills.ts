@@ -5,6 +5,7 @@ import { cancelDrill, isSameInput } from './drill-actions.ts';
 import { KEPT_DRILLS_FORMAT, parseKeptDrills, type KeptDrill } from './stored-manifests.ts';
 import { useDrill, type DrillState, type DrillWork } from './drill-store.ts';
 import { fromTabJson, toTabJson } from './tab-json.ts';
+import { inputWithoutSecrets, workWithoutSecrets } from './without-secrets.ts';
 
 const KEY = 'drills';
 const TAB_KEY = storageName('kubarium.drill');
@@ -31,9 +32,12 @@ export function forgetDrill(id: string): void {
   store(keptDrills().filter((kept) => kept.id !== id));
 }
 
-function keepManifests({ id, input }: DrillWork): boolean {
+function keepManifests({ id, input: original }: DrillWork): boolean {
+  const input = inputWithoutSecrets(original);
   if (Object.values(input.files).every((text) => text === '')) return true;
-  const others = keptDrills().filter((kept) => kept.id !== id && !isSameInput(kept.input, input));
+  const others = keptDrills().filter(
+    (kept) => kept.id !== id && !isSameInput(kept.input, input) && !isSameInput(kept.input, original),
+  );
   return store([{ id, savedAt: Date.now(), input }, ...others].slice(0, MAX_KEPT_DRILLS));
 }
 
@@ -45,7 +49,7 @@ function save({ work, screen }: DrillState): void {
   useDrill.setState({ isUnsaved: work !== undefined && !keepManifests(work) });
   try {
     sessionStorage.removeItem(TAB_KEY);
-    sessionStorage.setItem(TAB_KEY, toTabJson({ build: BUILD, work, screen }));
+    sessionStorage.setItem(TAB_KEY, toTabJson({ build: BUILD, work: work && workWithoutSecrets(work), screen }));
   } catch {
     // After a reload, the user runs the kept manifests again.
   }

@@ -1,7 +1,10 @@
 import type { ComponentProps, ReactNode } from 'react';
+import type { DrillInput } from '../../drill/result.ts';
 import app from '../widgets/app.module.css';
 import { useModal } from '../widgets/use-modal.ts';
 import css from './drill.module.css';
+import { REDACTED_SUFFIX } from './without-secrets.ts';
+import { fewNames } from './words.ts';
 
 export function DrillButton({ isMain, ...rest }: ComponentProps<'button'> & { readonly isMain?: boolean }): ReactNode {
   return <button type="button" className={`${app.button} ${isMain ? css.go : ''}`} {...rest} />;
@@ -44,5 +47,15 @@ export function DrillSheet({ title, close, children }: Titled & { readonly close
       </header>
       {children}
     </dialog>
+  );
+}
+
+export function RedactedNote({ input: { redacted } }: { readonly input: DrillInput }): ReactNode {
+  if (redacted === undefined) return null;
+  return (
+    <small>
+      Kubarium doesn't keep the values of Secrets, so they are replaced in {fewNames(redacted)}. Saving adds{' '}
+      <code>{REDACTED_SUFFIX}</code> to such a file's name.
+    </small>
   );
 }

@@ -59,7 +59,9 @@ export function ResultScreen({ work, attempt }: Props): ReactNode {
       {isStale && !result?.obstacle && (
         <p className={css.note}>You have changed the manifests since this drill. Run it again to test them.</p>
       )}
-      {finished && fix && !work.isFromLesson && <FixPanel fix={fix} isApplied={isFixApplied} isStale={isStale} />}
+      {finished && fix && !work.isFromLesson && (
+        <FixPanel fix={fix} input={input} isApplied={isFixApplied} isStale={isStale} />
+      )}
       {result && <ResultNotices result={result} />}
       {error !== undefined && <Obstacle reason={error} />}
       {result?.obstacle ? (

@@ -17,9 +17,9 @@ const chartFolders = (paths: Iterable<string>): string[] =>
 
 /**
  * Leaves out binary files, and the folder that holds all others. Any text file may be a template or part of a kustomization. A chart keeps
- * all its files, and also its folder, so that dependencies can be added beside it.
+ * all its files, and also its folder, so that dependencies can be added beside it. `allPaths` includes those that weren't read.
  */
-export function pickedManifests(picked: Files): DrillFiles {
+export function pickedInput(picked: Files, allPaths: readonly string[] = []): DrillInput {
   const charts = chartFolders(picked.keys());
   const isOfChart = (path: string): boolean =>
     charts.some((folder) => path.startsWith(folder)) || (isChartArchive(path) && !path.includes('/'));
@@ -27,7 +27,10 @@ export function pickedManifests(picked: Files): DrillFiles {
   if (texts.length === 0) throw new Error('No text files found. A drill reads YAML, JSON and Helm charts.');
   const top = /^[^/]*\//.exec(texts[0]?.[0] ?? '')?.[0] ?? '';
   const cut = !charts.includes(top) && texts.every(([path]) => path.startsWith(top)) ? top.length : 0;
-  return Object.fromEntries(texts.map(([path, text]) => [path.slice(cut), text]));
+  const files = Object.fromEntries(texts.map(([path, text]) => [path.slice(cut), text]));
+  // Patches are applied at the repository's root, so they name any other folder.
+  const isRepository = allPaths.some((path) => `${path}/`.startsWith(`${top}.git/`));
+  return cut === 0 || isRepository ? { files } : { files, folder: top };
 }
 
 /** The folders and archives that can be installed. */

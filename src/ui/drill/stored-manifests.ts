@@ -58,7 +58,7 @@ const textsIn = (value: unknown): string[] => (Array.isArray(value) ? value.filt
 /** Undefined: the value has another shape. */
 function drillInputOf(value: unknown): DrillInput | undefined {
   if (!isObject(value)) return undefined;
-  const { files, paths, only, seed, helm, kubernetesVersion } = value;
+  const { files, paths, only, seed, helm, kubernetesVersion, folder, redacted } = value;
   if (!isObject(files) || !Object.values(files).every(isText)) return undefined;
   return {
     files: files as DrillFiles,
@@ -68,13 +68,15 @@ function drillInputOf(value: unknown): DrillInput | undefined {
     // The drill itself rejects a version that this Kubarium lacks, so the files still open.
     ...(isText(kubernetesVersion) && { kubernetesVersion: kubernetesVersion as MinorVersion }),
     ...(isObject(helm) && { helm: { values: textsIn(helm['values']), set: textsIn(helm['set']) } }),
+    ...(isText(folder) && /^(?!\.\.?\/)[^/\n]+\/$/.test(folder) && { folder }),
+    ...(Array.isArray(redacted) && { redacted: textsIn(redacted) }),
   };
 }
 
-const SECRET_TEXT = /\bkind["']?\s*:\s*["']?Secret\b|\bsecretGenerator\b|PRIVATE KEY-----|passw(?:or)?d|api_?key/i;
+const CREDENTIAL_TEXT = /passw(?:or)?d|api_?key|^\s*#.*\bkind: *Secret\b/im;
 
-/** It reads the text, so it also finds a Secret in a comment or in a file with a mistake. An archive could hold anything. */
-export const filesWithSecrets = (files: DrillFiles): string[] =>
+/** A password outside of a Secret isn't replaced, and neither is a Secret that is commented out. An archive could hold anything. */
+export const filesWithCredentials = (files: DrillFiles): string[] =>
   Object.entries(files).flatMap(([path, text]) =>
-    /\.(?:env|tgz|gz)\b/.test(path) || SECRET_TEXT.test(text) ? [path] : [],
+    /\.(?:tgz|gz)\b/.test(path) || CREDENTIAL_TEXT.test(text) ? [path] : [],
   );
