@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -23,8 +23,9 @@ const DRILL_FILE =
 it("keeps a Secret out of every output, and in the user's files", { timeout: 240_000 }, async () => {
   const [cwd = '', out = ''] = ['in', 'out'].map((name) => mkdtempSync(join(tmpdir(), `drill-${name}-`)));
   onTestFinished(() => [cwd, out].forEach((folder) => rmSync(folder, { recursive: true })));
-  writeFileSync(join(cwd, 'shop.yaml'), MANIFESTS);
-  writeFileSync(join(cwd, 'drill.yaml'), DRILL_FILE);
+  mkdirSync(join(cwd, 'k8s'));
+  writeFileSync(join(cwd, 'k8s/shop.yaml'), MANIFESTS);
+  writeFileSync(join(cwd, 'k8s/drill.yaml'), DRILL_FILE);
   let output = '';
   const stdout = vi.spyOn(process.stdout, 'write').mockImplementation((chunk, done: unknown) => {
     output += Buffer.from(chunk).toString();
@@ -35,13 +36,13 @@ it("keeps a Secret out of every output, and in the user's files", { timeout: 240
   const reports = ['junit', 'sarif', 'report'].flatMap((flag) => [`--${flag}`, join(out, flag)]);
 
   expect(
-    await drillFiles([cwd, '--fix', '--verbose', '--save', out, ...reports], (input) => drillInThisThread(input)),
+    await drillFiles([join(cwd, 'k8s'), '--fix', '--verbose', '--save', out, ...reports], (input) => drillInThisThread(input)),
   ).toBe(1);
   expect(readdirSync(out)).toContain('crash.kubarium.json');
   expect(hasCanary([output, ...readdirSync(out).map((name) => readFileSync(join(out, name), 'utf8'))])).toBe(false);
 
   execFileSync('git', ['-c', 'core.autocrlf=false', 'apply'], { cwd, input: output, stdio: 'pipe' });
-  const fixed = readFileSync(join(cwd, 'shop.yaml'), 'utf8');
+  const fixed = readFileSync(join(cwd, 'k8s/shop.yaml'), 'utf8');
   expect(fixed).toMatch(/replicas: [23]/);
   expect(fixed.split(CANARY)).toHaveLength(3);
 });

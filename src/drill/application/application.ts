@@ -16,7 +16,7 @@ import type { Secrets } from '../secrets/find.ts';
 export interface Application {
   readonly name: string;
   readonly version: MinorVersion;
-  /** `files` and `objects` keep the Secrets' values, because patches are made from them. What reaches the cluster has replacements. */
+  /** `files`, `objects` and `workloads` keep the Secrets' values, because patches are made from them. What reaches the cluster has replacements. */
   readonly files: DrillFiles;
   readonly secrets: Secrets;
   readonly folder?: string | undefined;

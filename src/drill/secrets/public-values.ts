@@ -1,5 +1,5 @@
 // A Secret often holds a Service's name, a port or a word like "true". Replacing those would hide nothing and break the application.
-import { record, str } from '../../cli/kubectl/object.ts';
+import { list, record, str } from '../../cli/kubectl/object.ts';
 import { isObject } from '../../lib/json.ts';
 
 export interface Field {
@@ -8,8 +8,11 @@ export interface Field {
   readonly text: string;
 }
 
-const ALWAYS_PUBLIC = /^(?:|~|null|true|false|localhost|default|svc|cluster|local)$/i;
+const ALWAYS_PUBLIC = /^(?:|~|null|true|false|localhost|default|svc|cluster|local|\d{1,3})$/i;
 const IDENTIFIER = /\.(?:name|namespace|image|key|host|path|mountPath|\w+Name)$|\.(?:labels|matchLabels|selector)\./;
+const BUILT_IN_GROUP = /^(?:v1$|\w+\/|[\w.]+\.k8s\.io\/)/;
+/** In a built-in kind, only these fields can repeat a password. The others have a meaning, such as `imagePullPolicy`. */
+const FREE_TEXT = /\.(?:value|url|args|command|data|binaryData|annotations|parameters|options|volumeAttributes)(?:\.|$)/;
 
 export function fieldsIn(value: unknown, path = ''): Field[] {
   if (Array.isArray(value) || isObject(value))
@@ -23,15 +26,19 @@ export const isVariable = (value: string): boolean => /^\$(?:\{\w+\}|[A-Z]+_[A-Z
 /** Such a value may occur in other text by chance. */
 export const isCommonWord = (value: string): boolean => value.length < 6 || /^[A-Za-z][a-z]{0,11}$/.test(value);
 
-/** A value is public if it identifies something, or if it is a common word that the other manifests use as well. */
+/** A value is public if it identifies or configures something, or if it is a common word that the other manifests use as well. */
 export function publicValueTest(
   manifests: readonly unknown[],
   fileNames: readonly string[],
 ): (value: string) => boolean {
-  const fields = manifests.flatMap((manifest) => fieldsIn(withoutSecretValues(manifest)));
-  const names = [...fileNames, ...fields.filter(({ path }) => IDENTIFIER.test(path)).map(({ text }) => text)].join(
-    '\n',
-  );
+  const fields = manifests.flatMap(itemsOf).flatMap((manifest) => {
+    const isBuiltIn = BUILT_IN_GROUP.test(str(manifest, 'apiVersion'));
+    return fieldsIn(withoutSecretValues(manifest)).map((field) => ({
+      ...field,
+      isName: IDENTIFIER.test(field.path) || (isBuiltIn && !FREE_TEXT.test(field.path)),
+    }));
+  });
+  const names = [...fileNames, ...fields.filter(({ isName }) => isName).map(({ text }) => text)].join('\n');
   // A variable whose whole value is such a word gets the same replacement, so it doesn't count.
   const words = new Set(
     fields.flatMap(({ path, text }) =>
@@ -48,14 +55,15 @@ export function publicValueTest(
 const isPartOfName = (value: string, names: string): boolean =>
   isCommonWord(value) ? `\n${names}\n`.includes(`\n${value}\n`) : !value.includes('\n') && names.includes(value);
 
+const itemsOf = (manifest: unknown): unknown[] =>
+  str(manifest, 'kind') === 'List' ? list(manifest, 'items').flatMap(itemsOf) : [manifest];
+
 function withoutSecretValues(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutSecretValues);
-  if (!isObject(value)) return value;
   const kind = str(value, 'kind');
   if (/^(?:Kustomization|Component|SecretGenerator|SecretList)$/.test(kind)) return {};
   if (kind === 'Secret') {
     const keys = Object.keys({ ...record(value, 'data'), ...record(value, 'stringData') });
     return { name: str(value, 'metadata', 'name'), keys };
   }
-  return kind === 'List' ? withoutSecretValues(value['items']) : value;
+  return value;
 }

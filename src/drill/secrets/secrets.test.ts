@@ -56,6 +56,16 @@ const CASES: Record<string, DrillInput> = {
       bareObject('v1', 'ConfigMap', 'c', { data: { a: `x\ny ${CANARY}\n` } }),
     ),
   ),
+  'copies in a command and a custom resource': plain(
+    yamlStream(
+      secret({ data: { a: ENCODED } }),
+      deploymentWith('api', { args: [`--key=${CANARY}`], livenessProbe: { exec: { command: ['ping', CANARY] } } }),
+      bareObject('example.com/v1', 'Database', 'c', { spec: { login: CANARY } }),
+    ),
+  ),
+  'plain text in a List': plain(
+    JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [secret({ stringData: { a: CANARY } })] }),
+  ),
   literals: kustomized(`secretGenerator:\n- name: keys\n  literals:\n  - a=${CANARY}\n`),
   'generator files': kustomized('secretGenerator:\n- { name: keys, envs: [keys], files: [b=b.txt] }\n', {
     'k/keys': `A=1${CANARY}\r\n`,
@@ -101,7 +111,8 @@ describe("a Secret's values", () => {
   it.each(Object.entries(CASES))('reach neither the cluster nor a link: %s', async (_, input) => {
     expect(hasCanary(textsOf(input)) || hasCanary(JSON.stringify(input).replace(/\\n +/g, ''))).toBe(true);
     const { files: _files, secrets: _secrets, objects: _objects, ...application } = await readApplication(input);
-    expect(hasCanary(application)).toBe(false);
+    const workloads = application.workloads.map(({ object: _object, ...workload }) => workload);
+    expect(hasCanary({ ...application, workloads })).toBe(false);
 
     const shared = withoutSecrets(input).input;
     expect(hasCanary(textsOf(shared))).toBe(false);
@@ -141,6 +152,21 @@ describe("a Secret's values", () => {
       const [container] = list((await readApplication(given)).applied.at(-2), 'spec', 'template', 'spec', 'containers');
       expect(str(container, 'env', 0, 'value')).toBe(word);
     }
+  });
+
+  it("don't break the settings that they happen to equal", async () => {
+    const stringData = { host: '10.20.30.40', pull: 'IfNotPresent', region: 'eu-west-1', workers: '4' };
+    const egress = [{ to: [{ ipBlock: { cidr: '10.20.30.40/32' } }] }];
+    const files = {
+      'a.yaml': yamlStream(
+        secret({ stringData }),
+        bareObject('networking.k8s.io/v1', 'NetworkPolicy', 'out', { spec: { podSelector: {}, egress } }),
+        deploymentWith('shop', { imagePullPolicy: 'IfNotPresent' }, { nodeSelector: { region: 'eu-west-1' } }),
+      ),
+      'drill.yaml': 'format: kubarium-drill/1\nmachines:\n  workers: 4\n',
+    };
+    expect(withoutSecrets({ files }).input.files).toEqual(files);
+    expect(JSON.stringify((await readApplication({ files })).applied)).not.toContain('redacted');
   });
 
   it('stay valid in typed Secrets', async () => {
