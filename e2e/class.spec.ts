@@ -8,7 +8,7 @@ import config from '../playwright.config.ts';
 import type { ToStudent } from '../src/class/protocol.ts';
 import { student, type Peer } from '../src/class/relay/class.testing.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
-import { booted, closeAllPages, run, type ClusterPage } from './cluster-page.ts';
+import { booted, closeAllPages, dropFile, run, type ClusterPage } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { waitForOutput } from './processes.ts';
 import { passTime, recordingOf, statusOf } from './session.ts';
@@ -268,6 +268,27 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
     expect((await statusOf(teacher)).now).toBeLessThan(now);
     await passTime(teacher, 1);
     await expectSameRun(teacher, laptop);
+  });
+
+  await test.step('a dropped Secret waits for consent', async () => {
+    const hasLeaked = () => JSON.stringify(crowd.at(-1)?.heard).includes('s3cret-value');
+    await dropFile(teacher, '.env', 'TOKEN=s3cret-value');
+    await passTime(teacher, 1);
+    await button(teacher, "Don't share").click();
+    await passTime(teacher, 1);
+    await expect(bar(teacher)).toContainText('The class is paused');
+    await teacher.screenshot({ path: '/tmp/team/shots/drills/class.png' }); //SHOT
+    await teacher.evaluate(async () => (await window.kubarium.branches()).undo());
+    await passTime(teacher, 1);
+    await expectSameRun(teacher, laptop);
+    expect(hasLeaked()).toBe(false);
+    await dropFile(teacher, 'prod.env', 'TOKEN=s3cret-value');
+    await passTime(teacher, 1);
+    await button(teacher, "Don't share").click();
+    await button(teacher, 'Share the Secret').click();
+    await button(teacher, 'Share anyway').click();
+    await expectSameRun(teacher, laptop);
+    await expect.poll(hasLeaked).toBe(true);
   });
 
   await test.step("a lesson's prediction", () => predictInLesson(teacher, laptop, phone));

@@ -126,6 +126,18 @@ export async function setSpeed(page: Page, speed: string): Promise<void> {
   await expectSpeed(page, speed);
 }
 
+export async function dropFile(page: Page, name: string, text: string): Promise<void> {
+  await page.evaluate(
+    (file) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([file.text], file.name));
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    { name, text },
+  );
+  await page.getByText(`Copied ${name}`).first().waitFor({ state: 'attached' });
+}
+
 export interface Box {
   readonly x: number;
   readonly y: number;

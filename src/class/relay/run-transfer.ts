@@ -26,7 +26,10 @@ export class RunTransfer {
   /** Ignores parts that are repeated or weren't requested. */
   receive({ request, part, parts, data }: RunPart): void {
     if (request !== this.wanted.request || part !== this.wanted.part || part < this.#parts.length) return;
-    if (parts === 0) return this.fail("This student doesn't have the lab open right now.");
+    if (parts === 0)
+      return this.fail(
+        "This student doesn't have the lab open right now. They may also have declined to share a Secret.",
+      );
     if (parts > MAX_PARTS)
       return this.fail(`This run exceeds the limit of ${(MAX_PARTS * MAX_PART_LENGTH) / 1_000} KB after compression.`);
     if (this.#parts.push(data) < parts) return;

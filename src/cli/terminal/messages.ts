@@ -13,8 +13,14 @@ export type TerminalInput =
   | { readonly session: number; readonly kind: 'open' | 'interrupt' | 'eof' }
   /** A finished line, without its newline: a command, or a line for the program that runs. */
   | { readonly session: number; readonly kind: 'line' | 'stdin'; readonly text: string }
-  /** The editor saved a file; `path` is relative to the home directory or absolute. */
-  | { readonly session: number; readonly kind: 'file'; readonly path: string; readonly text: string }
+  /** The editor saved a file; `path` is relative to the home directory or absolute. An `imported` one wasn't typed in this run, so its Secrets may be real. */
+  | {
+      readonly session: number;
+      readonly kind: 'file';
+      readonly path: string;
+      readonly text: string;
+      readonly imported?: true;
+    }
   /** The laptop's browser runs in the terminals' process, because it shares their files. It has no use for the session. */
   | { readonly session: number; readonly kind: 'browser'; readonly input: BrowserInput }
   /** From now on, kubectl and Helm send these objects with other values. It has no use for the session either. */
@@ -65,7 +71,9 @@ export function parseInput(json: string): TerminalInput | undefined {
     case 'stdin':
       return typeof text === 'string' ? { session, kind, text } : undefined;
     case 'file':
-      return typeof text === 'string' && typeof path === 'string' ? { session, kind, path, text } : undefined;
+      return typeof text === 'string' && typeof path === 'string'
+        ? { session, kind, path, text, ...(value['imported'] === true && { imported: true }) }
+        : undefined;
     case 'browser': {
       const input = parseBrowserInput(value['input']);
       return input && { session, kind, input };

@@ -1,8 +1,9 @@
 import type { Clock } from '../../class/protocol.ts';
-import type { Session, SessionStatus } from '../../sim/session.ts';
+import type { Input, Session, SessionStatus } from '../../sim/session.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { lookOf } from './look.ts';
+import { waitForConsent } from './secret-gate.ts';
 import { useTeacher, type TeacherLink } from './teacher-link.ts';
 
 /** Milliseconds between two looks at the teacher's view. */
@@ -24,6 +25,7 @@ export function lead(page: Page, link: TeacherLink): void {
     led?.stop();
     sentLook = '';
     led = run && session && { session, stop: sendRun(run, session, link) };
+    useTeacher.setState({ withheld: undefined });
   };
   page.state.subscribe(update);
   useTeacher.subscribe(update);
@@ -41,6 +43,7 @@ export function lead(page: Page, link: TeacherLink): void {
 function sendRun(run: Run, session: Session, link: TeacherLink): () => void {
   let isStopped = false;
   let sent: number | undefined;
+  const all: Input[] = [];
   let sentClock = '';
   let queue = Promise.resolve();
   let isQueued = false;
@@ -48,6 +51,8 @@ function sendRun(run: Run, session: Session, link: TeacherLink): () => void {
     isQueued = false;
     const start = sent === undefined ? await session.export() : undefined;
     const { inputs, status } = await session.progress(sent ?? 0);
+    for (const input of inputs) all.push(input);
+    await waitForConsent(all, inputs, () => isStopped);
     if (isStopped) return;
     const clock = clockOf(status);
     if (start !== undefined) {

@@ -8,6 +8,7 @@ import { COPY_ADDRESS, CopyBar, openCopyAddress } from './lab/copy-bar.tsx';
 import { attendLabs } from './lab/participant.ts';
 import { lead } from './lead.ts';
 import { restoreRun } from './restore-run.ts';
+import { allowSecretsIn } from './secret-gate.ts';
 import { StudentBar } from './student-bar.tsx';
 import { namesRun, StudentLink, useStudent } from './student-link.ts';
 import { LockedBar, TeacherBar } from './teacher-bar.tsx';
@@ -28,6 +29,7 @@ export async function startClass(page: Page, role: string, openAddress: () => Pr
   const link = new TeacherLink(token);
   showBar(<TeacherBar link={link} />);
   const held = await link.greeted;
+  await allowSecretsIn(held?.recording.inputs ?? []);
   if (held === undefined || (location.hash !== '' && isNewAddress())) void openAddress();
   else {
     // Students wait where they are until the replay has reached them.

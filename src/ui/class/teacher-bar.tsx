@@ -38,8 +38,11 @@ export function LockedBar(): ReactNode {
   );
 }
 
+const WITHHELD = 'The class is paused because of a Secret. Undo it, or start a new cluster.';
+
 export function TeacherBar({ link }: Props): ReactNode {
-  const { link: standing, invitation, roster, poll, problem, sharesView } = useTeacher();
+  const { link: standing, invitation, roster, poll, problem, withheld, sharesView } = useTeacher();
+  const trouble = withheld === undefined ? problem : WITHHELD;
   const prediction = usePresentQuestion(({ question, fact }) => (fact === undefined ? question : undefined));
   const [dialog, setDialog] = useState<'invitation' | 'ask'>();
   const close = (): void => setDialog(undefined);
@@ -69,9 +72,14 @@ export function TeacherBar({ link }: Props): ReactNode {
       </button>
       {roster !== undefined && <b>{rosterText(roster)}</b>}
       <Hands link={link} hands={roster?.hands ?? []} />
-      <p className={`${css.fill} ${problem === undefined ? css.quiet : css.trouble}`} role="status">
-        {problem ?? 'Students receive everything you type.'}
+      <p className={`${css.fill} ${trouble === undefined ? css.quiet : css.trouble}`} role="status">
+        {trouble ?? 'Students receive everything you type.'}
       </p>
+      {withheld !== undefined && (
+        <button type="button" className={css.button} onClick={withheld.askAgain}>
+          Share the Secret
+        </button>
+      )}
       <label className={css.check} title="Students see your view, your selection and your position on the timeline">
         <input
           type="checkbox"
@@ -80,7 +88,7 @@ export function TeacherBar({ link }: Props): ReactNode {
         />
         Share my view
       </label>
-      {prediction !== undefined && prediction.id !== poll?.question.id && (
+      {prediction !== undefined && withheld === undefined && prediction.id !== poll?.question.id && (
         <button type="button" className={css.main} onClick={() => ask(withManifests(prediction))}>
           Ask the class to predict
         </button>

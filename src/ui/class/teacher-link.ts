@@ -25,6 +25,8 @@ export interface Teacher {
   readonly roster?: Roster;
   readonly poll?: Poll | undefined;
   readonly problem?: string | undefined;
+  /** The class gets no more of the run, because the teacher hasn't agreed to share a Secret in it. */
+  readonly withheld?: { readonly askAgain: () => void } | undefined;
   /** "Follow my eyes" */
   readonly sharesView: boolean;
   readonly hidesNames: boolean;

@@ -194,7 +194,7 @@ export function closeFix(): void {
 
 export async function copyToLaptop(run: Run, input: DrillInput): Promise<void> {
   for (const [path, text] of Object.entries(withSafeNames(input.files, input))) {
-    if (!(await run.control.file(path, text)))
+    if (!(await run.control.file(path, text, true)))
       throw new Error(`Could not copy ${path} to the laptop. ${run.view.getState().toast?.text ?? ''}`);
     // The editor shows it at once, also while a paused laptop has not written the file.
     run.work.setDraft(path, text);

@@ -88,7 +88,7 @@ const textOf = async (file: Blob): Promise<string> => decodeText(new Uint8Array(
 
 export async function writeFiles(run: Run, files: Files, remark = ''): Promise<void> {
   if (run.state.getState().session === undefined) return tell(run, 'The cluster is still starting', true);
-  const written = await Promise.all([...files].map(([path, text]) => run.control.file(path, text)));
+  const written = await Promise.all([...files].map(([path, text]) => run.control.file(path, text, true)));
   if (!written.every(Boolean)) return;
   closeDialog(run);
   const [first] = files.keys();

@@ -6,6 +6,7 @@ import { Icon } from '../base/icons.tsx';
 import { tell } from '../session/messages.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { mayShare } from '../share/ask-about-secrets.tsx';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
 import { openPanel } from '../widgets/panes/frame-store.ts';
@@ -179,14 +180,15 @@ function Evidence({ fault }: Props): ReactNode {
 function CopyLink({ fault }: Props): ReactNode {
   const run = useRun();
   const [offer, setOffer] = useState<{ readonly link: string }>();
-  const copy = (): void => {
+  const copy = async (): Promise<void> => {
     const result = linkToMystery(run, fault);
-    if ('link' in result) setOffer(result);
-    else tell(run, result.reason, true);
+    const shared = run.work.recording()?.inputs.filter(({ at }) => at <= fault.at) ?? [];
+    if ('reason' in result) tell(run, result.reason, true);
+    else if (await mayShare(shared)) setOffer(result);
   };
   return (
     <>
-      <button type="button" className={app.button} onClick={copy}>
+      <button type="button" className={app.button} onClick={() => void copy()}>
         Copy link
       </button>
       {offer !== undefined && (

@@ -6,6 +6,7 @@ import { actionsIn, titleOf } from '../session/branches/actions.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
+import { mayShare } from '../share/ask-about-secrets.tsx';
 import { linkTo } from '../share/run-link.ts';
 import { useProof, type ProofRequest } from './proof-store.ts';
 import { reportOf } from '../../explain/proof/report.ts';
@@ -33,7 +34,9 @@ export async function copyReport(
   { run, target }: ProofRequest,
   proof: Proof,
   steps: readonly Step[],
-): Promise<{ text: string; isCopied: boolean }> {
+): Promise<{ text: string; isCopied: boolean } | undefined> {
+  const recording = run.work.recording();
+  if (!(await mayShare(recording?.inputs ?? [], "Anyone who opens the report's link"))) return undefined;
   const { history, world, series } = run.trace.getState().live.model;
   const { notices, visits } = history;
   const { subject, names } = choiceOf(run.view.getState().charts ?? 'on');
@@ -43,7 +46,6 @@ export async function copyReport(
     end: series.until,
     steps: REPORT_STEPS,
   });
-  const recording = run.work.recording();
   const link = recording === undefined ? linkWith(location.hash.slice(1)) : linkTo({ ...recording, moment: proof.at });
   const text = reportOf({ proof, steps, notices: notices.items, visits, link, charts });
   return {

@@ -25,7 +25,8 @@ export interface Control {
   browse(input: BrowserInput): Promise<boolean>;
   /** A request of the dashboard. */
   request(input: GatewayInput): Promise<boolean>;
-  file(path: string, text: string): Promise<boolean>;
+  /** `isImported`: the user didn't type it in this run, so Kubarium asks before it shares the file's Secrets. */
+  file(path: string, text: string, isImported?: boolean): Promise<boolean>;
   /** The answer to a command that waits for the page: an edited text, a download or the error of a fault. */
   answer(session: number, text: string | undefined, write?: VimWrite): Promise<boolean>;
 }
@@ -54,7 +55,7 @@ export function createControl(run: RunStores, acting: (action: InputAction) => R
     stopVisits: (url) => change(inputs.stopVisits(url)),
     browse: (input) => change(inputs.browser(input)),
     request: (input) => assist(inputs.request(input)),
-    file: (path, text) => change(inputs.file(path, text)),
+    file: (path, text, isImported) => change(inputs.file(path, text, isImported)),
     answer: (session, text, write) => assist(inputs.answer(session, text, write)),
   };
 }

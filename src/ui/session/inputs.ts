@@ -36,7 +36,8 @@ export const inputs = {
     process: Dashboard.process,
     text: gatewayInputText(input),
   }),
-  file: (path: string, content: string): InputAction => terminal({ session: 0, kind: 'file', path, text: content }),
+  file: (path: string, content: string, imported = false): InputAction =>
+    terminal({ session: 0, kind: 'file', path, text: content, ...(imported && { imported }) }),
 };
 
 function terminal(message: TerminalInput): InputAction {

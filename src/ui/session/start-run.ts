@@ -99,7 +99,7 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     if (recording === undefined) {
       openGateway(opened);
       await bootCluster(run, session, run.options.topology);
-      for (const [path, text] of run.work.handOver()) await session.input(inputs.file(path, text));
+      for (const [path, text] of run.work.handOver()) await session.input(inputs.file(path, text, true));
       if (run.work.earlier?.note !== undefined) tell(run, run.work.earlier.note, true);
       return !stopped;
     }
@@ -141,7 +141,7 @@ async function afterReplay(run: Run, session: Session, verdict: ReplayMatch | un
   // A card names a difference or an older release.
   else if (verdict.kind !== 'different' && verdict.kind !== 'changed' && !verdict.isOld)
     tell(run, earlier === undefined ? verdict.text : CONTINUED);
-  for (const [path, text] of lacking) await session.input(inputs.file(path, text));
+  for (const [path, text] of lacking) await session.input(inputs.file(path, text, true));
   if (earlier !== undefined && earlier.isPaused !== true && verdict !== undefined) await session.resume();
 }
 

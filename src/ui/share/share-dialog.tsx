@@ -13,6 +13,7 @@ import { usePage, useRun, useTrace, useView } from '../session/use-run.ts';
 import { isPast } from '../stores/trace-store.ts';
 import { targetName } from '../../observe/model/target.ts';
 import { dataOf } from '../../lib/carried-contents.ts';
+import { mayShare } from './ask-about-secrets.tsx';
 import { CopiedText } from './copied-text.tsx';
 import { ExportButton, saveSingleFile } from './export-button.tsx';
 import { offerLink, sharedRecording } from './offer.ts';
@@ -28,9 +29,9 @@ export function ShareDialog(): ReactNode {
   const run = useRun();
   const title = useStore(run.work.state, (state) => state.title);
   const [offer, setOffer] = useState<ReturnType<typeof offerLink>>();
-  const withRecording = (action: (recording: Recording) => void): void => {
+  const withRecording = async (action: (recording: Recording) => Promise<void> | void): Promise<void> => {
     try {
-      action(sharedRecording(run, title));
+      await action(sharedRecording(run, title));
     } catch (error) {
       complain(run, error);
     }
@@ -38,6 +39,16 @@ export function ShareDialog(): ReactNode {
   const textOf = (recording: Recording): string =>
     JSON.stringify(recordingOfAll(branchesOf(page).state.getState(), recording), null, 1);
   const save = (recording: Recording): void => download(FILE, textOf(recording), 'application/json');
+  const copy = async (recording: Recording): Promise<void> => {
+    const offered = offerLink(recording);
+    setOffer('reason' in offered || (await mayShare(recording.inputs)) ? offered : undefined);
+  };
+  const saveHtml = async (): Promise<void> => {
+    const recording = sharedRecording(run, title);
+    const { inputs, otherBranches = [] } = recordingOfAll(branchesOf(page).state.getState(), recording) ?? recording;
+    if (await mayShare([...inputs, ...otherBranches.flatMap((branch) => branch.inputs)]))
+      await saveSingleFile('kubarium-run', { kind: 'run', text: textOf(recording) });
+  };
   const reason = offer !== undefined && 'reason' in offer ? offer.reason : undefined;
   return (
     <Modal title="This run">
@@ -59,14 +70,14 @@ export function ShareDialog(): ReactNode {
           <button
             type="button"
             className={reason === undefined ? MAIN : app.button}
-            onClick={() => withRecording((recording) => setOffer(offerLink(recording)))}
+            onClick={() => void withRecording(copy)}
           >
             Copy a link
           </button>
           <button
             type="button"
             className={reason === undefined ? app.button : MAIN}
-            onClick={() => withRecording(save)}
+            onClick={() => void withRecording(save)}
           >
             Save as a file
           </button>
@@ -84,10 +95,7 @@ export function ShareDialog(): ReactNode {
           classes and your own kubectl need the kubarium command.
         </p>
         <div className={css.buttons}>
-          <ExportButton
-            label="Save Kubarium with this run"
-            save={() => saveSingleFile('kubarium-run', { kind: 'run', text: textOf(sharedRecording(run, title)) })}
-          />
+          <ExportButton label="Save Kubarium with this run" save={saveHtml} />
           <ExportButton label="Save Kubarium alone" save={() => saveSingleFile('kubarium')} />
         </div>
         <Slides title={title} />

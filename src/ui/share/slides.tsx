@@ -5,6 +5,7 @@ import { complain } from '../widgets/modal.tsx';
 import { EMBED_VIEWS, isEmbedView, type EmbedView } from './embed-views.ts';
 import { useRun } from '../session/use-run.ts';
 import { singleFile } from '../base/single-file.ts';
+import { mayShare } from './ask-about-secrets.tsx';
 import { CopiedText } from './copied-text.tsx';
 import { iframeText, needsItsKeys } from './iframe-text.ts';
 import { pictureOf } from './map-picture.ts';
@@ -20,6 +21,7 @@ export function Slides({ title }: { readonly title: string }): ReactNode {
     if (singleFile)
       throw new Error('An iframe needs Kubarium on a web server. Save the run as HTML, or save a picture.');
     const recording = sharedRecording(run, title);
+    if (!(await mayShare(recording.inputs, 'Anyone who sees the slide'))) return;
     setMade({ text: iframeText(recording, view), view, title, hasKeys: needsItsKeys(recording) });
   };
   const savePicture = async (): Promise<void> => {

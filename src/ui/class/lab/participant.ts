@@ -24,6 +24,7 @@ import type { Page } from '../../session/page.ts';
 import { useStudent, type StudentLink } from '../student-link.ts';
 import { useName } from '../student-parts.tsx';
 import { countHelp, predictionsOf, stepProgress, type HelpCounts } from './progress.ts';
+import { mayShareWithTeacher } from '../secret-gate.ts';
 import { packRun } from './run-copy.ts';
 import { lessonSource, loadLesson } from './source.ts';
 
@@ -72,7 +73,8 @@ export function attendLabs(page: Page, link: StudentLink): void {
       );
     // The last report may have been lost with the connection.
     if (status === 'in' && before.link !== 'in') useParticipation.setState({ report: undefined, predictions: {} });
-    if (wantedPart && JSON.stringify(wantedPart) !== JSON.stringify(before.wantedPart)) current()?.sendPart(wantedPart);
+    if (wantedPart && JSON.stringify(wantedPart) !== JSON.stringify(before.wantedPart))
+      void current()?.sendPart(wantedPart);
   });
   usePlayer.subscribe(({ player }) => player && current()?.adopt(player));
   setInterval(() => useStudent.getState().link !== 'replaced' && current()?.poll(), POLL_INTERVAL);
@@ -164,9 +166,10 @@ export class Participant {
     useParticipation.setState({ predictions: { ...sent, [predictionKey(prediction)]: prediction } });
   }
 
-  sendPart({ request, part }: PartRequest): void {
+  async sendPart({ request, part }: PartRequest): Promise<void> {
+    const isAllowed = part > 0 || (await mayShareWithTeacher(this.#player?.home?.run.work.recording()?.inputs ?? []));
     const { enrolment } = useParticipation.getState();
-    if (part === 0 && enrolment !== undefined) {
+    if (part === 0 && isAllowed && enrolment !== undefined) {
       const data = this.#player && packRun(this.#player, indexOf(this.#player));
       this.#upload = data === undefined ? undefined : { request, data };
       const copiedAt = [...enrolment.copiedAt, Date.now()].slice(-MAX_LISTED_COPIES);

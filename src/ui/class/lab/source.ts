@@ -12,6 +12,12 @@ export type LabSource = Pick<Lab, 'kind' | 'source'>;
 export const lessonSource = ({ kind, source }: LabSource): Source =>
   kind === 'name' ? { name: source } : { text: source };
 
+/** The texts of the teacher's own lessons in a lab. */
+export function ownLessons({ kind, source }: LabSource): string[] {
+  if (kind === 'assignment') return parseAssignment(source).items.flatMap((item) => ('text' in item ? item.text : []));
+  return kind === 'text' ? [source] : [];
+}
+
 /** `index` picks a lesson of an assignment. */
 export async function loadLesson(lab: LabSource, index = 0): Promise<Opening> {
   if (lab.kind !== 'assignment') return requireSteps(await load(lessonSource(lab), {}));

@@ -11,7 +11,8 @@ import css from '../class.module.css';
 import { Dialog } from '../../widgets/dialog.tsx';
 import { useTeacher, type TeacherLink } from '../teacher-link.ts';
 import { RosterDialog } from './roster-dialog.tsx';
-import { prepareLab, sourceOfLink, type LabSource } from './source.ts';
+import { mayShareLessons } from '../../share/ask-about-secrets.tsx';
+import { ownLessons, prepareLab, sourceOfLink, type LabSource } from './source.ts';
 
 /** The lab's part of the teacher's bar. The roster opens only on request, since the page may be on a projector. */
 export function TeacherLab({ link }: { readonly link: TeacherLink }): ReactNode {
@@ -48,7 +49,10 @@ function StartDialog({ start, close }: { start(lab: Omit<Lab, 'id'>): void; clos
           event.preventDefault();
           chosenSource(origin, new FormData(event.currentTarget).get('source'))
             .then(prepareLab)
-            .then(start, (error: unknown) => setProblem(messageOf(error)));
+            .then(async (lab) => {
+              if (await mayShareLessons(ownLessons(lab), 'Everyone in the class')) start(lab);
+            })
+            .catch((error: unknown) => setProblem(messageOf(error)));
         }}
       >
         <p>
