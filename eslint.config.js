@@ -45,7 +45,12 @@ export default tseslint.config(
   {
     files: ['src/**/*.{ts,tsx}'],
     // The drill and yq edit users' files, for which they need the library's source positions and comments.
-    ignores: ['**/*.test.ts', 'src/drill/proposals/edit-document.ts', 'src/unix/commands/yq/*.ts'],
+    ignores: [
+      '**/*.test.ts',
+      'src/drill/proposals/edit-document.ts',
+      'src/drill/secrets/files.ts',
+      'src/unix/commands/yq/*.ts',
+    ],
     rules: {
       'no-restricted-imports': [
         'error',
