@@ -277,7 +277,6 @@ test('a class follows its teacher, answers, tries things, and outlasts lost conn
     await button(teacher, "Don't share").click();
     await passTime(teacher, 1);
     await expect(bar(teacher)).toContainText('The class is paused');
-    await teacher.screenshot({ path: '/tmp/team/shots/drills/class.png' }); //SHOT
     await teacher.evaluate(async () => (await window.kubarium.branches()).undo());
     await passTime(teacher, 1);
     await expectSameRun(teacher, laptop);

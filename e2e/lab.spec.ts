@@ -4,7 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Browser, type Locator, type Page } from '@playwright/test';
 import { unseal } from '../src/lib/sealed-text.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
-import { closeAllPages } from './cluster-page.ts';
+import { closeAllPages, dropFile } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { waitForOutput } from './processes.ts';
 
@@ -149,6 +149,11 @@ test('the teacher of a lab sees who is stuck, and nothing from outside the lab',
     await press(stuck.page, 'What is shared');
     await expect(stuck.page.getByRole('row', { name: 'Failed command' })).toContainText('cat d');
     await stuck.page.keyboard.press('Escape');
+
+    await dropFile(stuck.page, '.env', 'TOKEN=s3cret-value');
+    await press(copy.page, 'Fetch again');
+    await press(stuck.page, "Don't share");
+    await expect(bar(copy.page)).toContainText('declined to share a Secret');
 
     await press(stuck.page, 'Back to the class');
     await expect(rows.first()).toContainText('Outside the lab');

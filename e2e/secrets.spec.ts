@@ -40,13 +40,11 @@ test("a drill stores and shares no Secret, and its patch applies at the reposito
   await button('Copy the link').click();
   const link = await drill.getByRole('textbox', { name: 'Link to this drill' }).inputValue();
   expect(hasCanary(unsealDrill(link.replace(/.*#drill=/, '')))).toBe(false);
-  await page.screenshot({ path: '/tmp/team/shots/drills/drill-share.png' }); //SHOT
 
   await page.reload();
   const stored = await page.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
   expect([stored.includes('kubarium-redacted'), hasCanary(stored)]).toEqual([true, false]);
   expect((await save('Save the changed files')).suggestedFilename()).toBe('shop.yaml.redacted');
-  await page.screenshot({ path: '/tmp/team/shots/drills/drill-fix.png' }); //SHOT
   execFileSync('git', ['-c', 'core.autocrlf=false', 'apply', await (await save('Save the patch')).path()], { cwd });
   expect(readFileSync(join(cwd, 'k8s/shop.yaml'), 'utf8')).toMatch(new RegExp(`${CANARY}[^]*replicas: [23]`));
 });
@@ -77,10 +75,6 @@ test('Share asks about a dropped Secret, but not about a typed one @ci', async (
   expect((await new AxeBuilder({ page }).include('[aria-label="Share your Secrets?"]').analyze()).violations).toEqual(
     [],
   );
-  await page.screenshot({ path: '/tmp/team/shots/drills/ask.png' }); //SHOT
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await page.setViewportSize({ width: 390, height: 700 });
-  await page.screenshot({ path: '/tmp/team/shots/drills/ask-phone.png' }); //SHOT
   await button('Share anyway').click();
   await link.waitFor();
 });

@@ -36,7 +36,9 @@ it("keeps a Secret out of every output, and in the user's files", { timeout: 240
   const reports = ['junit', 'sarif', 'report'].flatMap((flag) => [`--${flag}`, join(out, flag)]);
 
   expect(
-    await drillFiles([join(cwd, 'k8s'), '--fix', '--verbose', '--save', out, ...reports], (input) => drillInThisThread(input)),
+    await drillFiles([join(cwd, 'k8s'), '--fix', '--verbose', '--save', out, ...reports], (input) =>
+      drillInThisThread(input),
+    ),
   ).toBe(1);
   expect(readdirSync(out)).toContain('crash.kubarium.json');
   expect(hasCanary([output, ...readdirSync(out).map((name) => readFileSync(join(out, name), 'utf8'))])).toBe(false);

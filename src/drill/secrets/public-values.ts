@@ -12,7 +12,8 @@ const ALWAYS_PUBLIC = /^(?:|~|null|true|false|localhost|default|svc|cluster|loca
 const IDENTIFIER = /\.(?:name|namespace|image|key|host|path|mountPath|\w+Name)$|\.(?:labels|matchLabels|selector)\./;
 const BUILT_IN_GROUP = /^(?:v1$|\w+\/|[\w.]+\.k8s\.io\/)/;
 /** In a built-in kind, only these fields can repeat a password. The others have a meaning, such as `imagePullPolicy`. */
-const FREE_TEXT = /\.(?:value|url|args|command|data|binaryData|annotations|parameters|options|volumeAttributes)(?:\.|$)/;
+const FREE_TEXT =
+  /\.(?:value|url|args|command|data|binaryData|annotations|parameters|options|volumeAttributes)(?:\.|$)/;
 
 export function fieldsIn(value: unknown, path = ''): Field[] {
   if (Array.isArray(value) || isObject(value))

@@ -10,6 +10,7 @@ import { Markdown } from '../widgets/markdown.tsx';
 import { PAGES } from '../help/pages.ts';
 import type { Run } from '../session/run.ts';
 import { usePage, useRun } from '../session/use-run.ts';
+import { mayShareLessons } from '../share/ask-about-secrets.tsx';
 import { CopiedText } from '../share/copied-text.tsx';
 import { linkWith } from '../base/single-file.ts';
 import { ExportButton, saveSingleFile } from '../share/export-button.tsx';
@@ -173,10 +174,14 @@ function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
       .toLowerCase()
       .match(/[\p{L}\p{N}]+/gu)
       ?.join('-') ?? 'lesson';
-  const share = (): void => {
+  const share = async (): Promise<void> => {
+    if (!(await mayShareLessons([text]))) return;
     const url = linkWith(fragmentOf({ text }));
     setLink({ text, url });
     if (url.length > MAX_LINK_LENGTH) tell('The link is long, so email or chat apps may truncate it. A file is safer.');
+  };
+  const saveHtml = async (): Promise<void> => {
+    if (await mayShareLessons([text])) await saveSingleFile(name, { kind: 'lesson', text });
   };
   const preview = (): void => {
     keepDraft(text);
@@ -190,12 +195,8 @@ function Uses({ text, title, check, startCheck, tell }: UsesProps): ReactNode {
   return (
     <>
       {button('Save as a file', () => download(`${name}.md`, text, 'text/markdown'), true, css.last)}
-      <ExportButton
-        label="Save as HTML"
-        disabled={title === undefined}
-        save={() => saveSingleFile(name, { kind: 'lesson', text })}
-      />
-      {button('Copy a link', share)}
+      <ExportButton label="Save as HTML" disabled={title === undefined} save={saveHtml} />
+      {button('Copy a link', () => void share())}
       {button(isRunning ? 'Stop the check' : 'Check', () => startCheck(isRunning ? undefined : text))}
       {button('Preview', preview, undefined, app.main)}
       {button('Close', () => closeDialog(run), true)}

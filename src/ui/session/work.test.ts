@@ -55,6 +55,14 @@ test("set-up commands and the dashboard's reads are recorded, but are not the us
   expect(work.beforeLastAction()).toMatchObject({ last: { at: 3 }, recording: { until: 3, inputs: { length: 3 } } });
 });
 
+test('a draft stays when the laptop writes a file that was dropped before it', () => {
+  const work = new Work(undefined);
+  work.hear({ input: { ...inputs.file('a', '1', true), at: 1 } });
+  work.setDraft('a', '2');
+  work.hear({ files: new Map([['a', '1']]) });
+  expect(work.state.getState().drafts).toEqual(new Map([['a', '2']]));
+});
+
 test('earlier files stay in view during a replay, and come back if the replay loses them', () => {
   const files = new Map(Object.entries({ a: '1', b: '2' }));
   const work = new Work(START, { files, drafts: new Map() });

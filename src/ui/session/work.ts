@@ -8,7 +8,6 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Choices, Input, InputAction, Recording, SessionStatus, Story } from '../../sim/session.ts';
 import { TERMINAL } from '../stores/trace-store.ts';
 import type { Report } from './hub.ts';
-import { inputs } from './inputs.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
 
 /** The lesson or lab start in which a run began. */
@@ -178,8 +177,11 @@ export class Work {
   /** The user may have typed on since a save, so only the writes of commands displace a draft. */
   #noteWrite(path: string, text: string): void {
     if (this.#replayed !== undefined || !this.state.getState().drafts.has(path)) return;
-    const save = inputs.file(path, text);
-    if (this.#inputs.some((input) => input.kind === 'text' && save.kind === 'text' && input.text === save.text)) return;
+    const isSave = (input: Input): boolean => {
+      const message = input.kind === 'text' && input.process === TERMINAL ? parseInput(input.text) : undefined;
+      return message?.kind === 'file' && message.path === path && message.text === text;
+    };
+    if (this.#inputs.some(isSave)) return;
     const aside = this.setDraftAside(path, text);
     if (aside !== undefined) this.onDraftAside?.(path, aside);
   }

@@ -9,7 +9,7 @@ import { importedSecrets, inputsInLesson, type ImportedSecret } from './imported
 const MAX_NAMES = 5;
 
 /** Resolves to false if the user wants to keep the Secrets in these inputs private. */
-export const mayShare = async (inputs: readonly InputAction[], audience = 'Anyone who gets it'): Promise<boolean> =>
+export const mayShare = async (inputs: readonly InputAction[], audience = 'Any recipient'): Promise<boolean> =>
   askAboutSecrets(await importedSecrets(inputs), audience);
 
 export const mayShareLessons = (texts: readonly string[], audience?: string): Promise<boolean> =>
@@ -18,7 +18,11 @@ export const mayShareLessons = (texts: readonly string[], audience?: string): Pr
 const STAYS_IN_RUN = "Deleting a Secret or its file doesn't remove it from the run.";
 
 /** `audience` starts a sentence. The dialog has its own root, because classes outlive the page's components. */
-export async function askAboutSecrets(secrets: readonly ImportedSecret[], audience: string, advice = STAYS_IN_RUN): Promise<boolean> {
+export async function askAboutSecrets(
+  secrets: readonly ImportedSecret[],
+  audience: string,
+  advice = STAYS_IN_RUN,
+): Promise<boolean> {
   if (secrets.length === 0) return true;
   const place = document.body.appendChild(document.createElement('div'));
   const root = createRoot(place);

@@ -36,7 +36,10 @@ export async function importedSecrets(run: readonly InputAction[]): Promise<Impo
 }
 
 /** A lab start has the laptop's current files instead of the run's inputs. An imported Secret may have been copied to any of them. */
-export async function secretsInStart({ files, setup }: Pick<LabStart, 'files' | 'setup'>, run: readonly InputAction[]): Promise<ImportedSecret[]> {
+export async function secretsInStart(
+  { files, setup }: Pick<LabStart, 'files' | 'setup'>,
+  run: readonly InputAction[],
+): Promise<ImportedSecret[]> {
   const commands = inputs.line(0, setup);
   if ((await importedSecrets([...run, commands])).length === 0) return [];
   return importedSecrets([...[...files].map(([path, text]) => inputs.file(path, text, true)), commands]);
