@@ -7,6 +7,7 @@ import { CANARY, hasCanary } from '../src/drill/secrets/canary.testing.ts';
 import { SAMPLE_SHOP } from '../src/ui/drill/sample-shop.ts';
 import { unsealDrill } from '../src/ui/drill/stored-manifests.ts';
 import { choose, dropFile, openPaused, run } from './cluster-page.ts';
+import { LessonPage } from './lesson-page.ts';
 
 const SECRET = `apiVersion: v1\nkind: Secret\nmetadata: { name: key }\nstringData: { word: ${CANARY} }\n`;
 const SHOP = `${SECRET}---\n${SAMPLE_SHOP.files['shop.yaml']?.replace('replicas: 2', 'replicas: 1') ?? ''}`;
@@ -77,4 +78,28 @@ test('Share asks about a dropped Secret, but not about a typed one @ci', async (
   );
   await button('Share anyway').click();
   await link.waitFor();
+});
+
+test('a lab start asks about a Secret among its files @sweep', async ({ page }) => {
+  await page.goto('./#empty=true&placement=in-thread');
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await new LessonPage(page).type('true');
+  await button('Course').click();
+  await button('Use your lab sheet').click();
+  const folder = test.info().outputPath('lab');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'key.yaml'), SECRET);
+  await page.locator('input[webkitdirectory]').setInputFiles(folder);
+  await expect(page.getByRole('dialog')).toContainText('Students get 1 file');
+  await page.getByLabel('Goals').fill('- The till runs\nrequire pod/till --ready');
+  for (const name of ['Copy a link', 'Save as HTML', 'Make an assignment']) {
+    await button(name).click();
+    await expect(page.getByRole('dialog', { name: 'Share your Secrets?' })).toContainText('lab/key.yaml');
+    await button("Don't share").click();
+  }
+  await expect(page.getByLabel('link to this start')).toHaveCount(0);
+  await button('Make an assignment').click();
+  await button('Share anyway').click();
+  await button('Copy the link').click();
+  await page.getByLabel('link to this assignment').waitFor();
 });

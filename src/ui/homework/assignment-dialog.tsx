@@ -22,6 +22,7 @@ import { FileButton } from '../lessons/file-button.tsx';
 import { load, requireSteps } from '../lessons/open-lesson.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { useRun } from '../session/use-run.ts';
+import { mayShareLessons } from '../share/ask-about-secrets.tsx';
 import { CopiedText } from '../share/copied-text.tsx';
 import app from '../widgets/app.module.css';
 import { singleFile } from '../base/single-file.ts';
@@ -285,19 +286,28 @@ function Uses({ form, assignment, minutes, children }: UsesProps): ReactNode {
   const { title, items, exam, scoring } = assignment;
   const points = counted(roundPoints(sum(scoring.points.filter(Number.isFinite))), 'point');
   const text = assignmentText(assignment);
+  const handOut = async (action: () => Promise<void> | void): Promise<void> => {
+    const ownLessons = items.flatMap((item) => ('text' in item ? item.text : []));
+    if (await mayShareLessons(ownLessons, 'Every student')) await action();
+  };
   const button = (label: string, action: () => void, look = ''): ReactNode => {
-    const click = (): void => {
+    const click = async (): Promise<void> => {
       try {
         // A student's page must not refuse what this one has written.
         parseAssignment(text);
         run.view.getState().set({ toast: undefined });
-        action();
+        await handOut(action);
       } catch (error) {
         complain(run, error);
       }
     };
     return (
-      <button type="button" className={`${app.button} ${look}`} disabled={items.length === 0} onClick={click}>
+      <button
+        type="button"
+        className={`${app.button} ${look}`}
+        disabled={items.length === 0}
+        onClick={() => void click()}
+      >
         {label}
       </button>
     );
@@ -334,10 +344,20 @@ function Uses({ form, assignment, minutes, children }: UsesProps): ReactNode {
           button('Save the assignment file', saveJson, format === 'json' ? app.main : '')}
         {format === 'link' && button('Copy the link', () => setLink({ text, url: linkOf(assignment) }), app.main)}
         {format === 'html' && (
-          <ExportButton isMain label="Save the HTML file" disabled={items.length === 0} save={saveHtml} />
+          <ExportButton
+            isMain
+            label="Save the HTML file"
+            disabled={items.length === 0}
+            save={() => handOut(saveHtml)}
+          />
         )}
         {format === 'scorm' && (
-          <ExportButton isMain label="Save the SCORM package" disabled={items.length === 0} save={saveScorm} />
+          <ExportButton
+            isMain
+            label="Save the SCORM package"
+            disabled={items.length === 0}
+            save={() => handOut(saveScorm)}
+          />
         )}
         <button type="button" className={app.button} onClick={() => closeDialog(run)}>
           Close

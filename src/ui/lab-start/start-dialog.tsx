@@ -21,8 +21,10 @@ import { useLabPreview } from '../lessons/lab-preview.ts';
 import { openLesson } from '../lessons/open-lesson.ts';
 import { visibleFiles } from '../session/laptop-files.ts';
 import { usePage, useRun } from '../session/use-run.ts';
+import { askAboutSecrets } from '../share/ask-about-secrets.tsx';
 import { CopiedText } from '../share/copied-text.tsx';
 import { ExportButton, saveSingleFile } from '../share/export-button.tsx';
+import { secretsInStart } from '../share/imported-secrets.ts';
 import css from '../share/share.module.css';
 import app from '../widgets/app.module.css';
 import { createKeptForm } from '../widgets/kept-form.ts';
@@ -99,28 +101,41 @@ function Handouts(props: { start: LabStart; goals: string; assign: (lesson: stri
   const text = startText(props.start);
   const [link, setLink] = useState<{ readonly text: string; readonly url: string }>();
   const button = (label: string, action: () => unknown, look = ''): ReactNode => {
-    const click = (): void => {
+    const click = async (): Promise<void> => {
       try {
         run.view.getState().set({ toast: undefined });
-        action();
+        await action();
       } catch (error) {
         complain(run, error);
       }
     };
     return (
-      <button type="button" className={`${app.button} ${look}`} onClick={click}>
+      <button type="button" className={`${app.button} ${look}`} onClick={() => void click()}>
         {label}
       </button>
     );
   };
-  const copy = (): void => setLink({ text, url: linkWith(fragmentOf({ text: checkedStart(text) })) });
-  const save = () => saveSingleFile(slugOf(props.start.title), { kind: 'lesson', text: checkedStart(text) });
+  const mayHandOut = async (): Promise<boolean> => {
+    const secrets = await secretsInStart(props.start, run.work.recording()?.inputs ?? []);
+    return askAboutSecrets(secrets, 'Every student', 'To leave a file out, delete it from the laptop.');
+  };
+  const copy = async (): Promise<void> => {
+    const url = linkWith(fragmentOf({ text: checkedStart(text) }));
+    if (await mayHandOut()) setLink({ text, url });
+  };
+  const save = async (): Promise<void> => {
+    const lesson = checkedStart(text);
+    if (await mayHandOut()) await saveSingleFile(slugOf(props.start.title), { kind: 'lesson', text: lesson });
+  };
   const preview = (): void => {
     const head = startText({ ...props.start, files: new Map() });
     useLabPreview.setState({ head, linesBeforeSetup: linesBeforeSetup(props.start) });
     void openLesson(page, { text: checkedStart(text) });
   };
-  const assign = (): void => props.assign(checkedStart(startText(props.start, props.goals)));
+  const assign = async (): Promise<void> => {
+    const lesson = checkedStart(startText(props.start, props.goals));
+    if (await mayHandOut()) props.assign(lesson);
+  };
   return (
     <>
       <div className={css.buttons}>
