@@ -128,7 +128,8 @@ test.describe.serial('on a small cluster', () => {
     await paneOf(page).frameLocator('iframe').getByRole('button').click();
     await passTimeUntil(resultOf(page).getByText('405'));
     expect(JSON.stringify((await recordingOf(page)).inputs)).toMatch(/enctype\W+text\/plain/);
-    await visit(page, `${base}/nothing`, 'Why?');
+    await visit(page, `${base}/nothing`, '404 in');
+    await expect(buttonOf(page, 'Why?')).toBeVisible();
     await expect(resultOf(page)).toHaveText(/^404/);
   });
 
