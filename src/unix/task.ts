@@ -470,6 +470,8 @@ export async function exitCodeAfter(task: Task, error: unknown): Promise<number>
 export function failureText(error: unknown): string | undefined {
   if (error instanceof FileError)
     return error.path?.startsWith(EMPTY_PATH) === false ? `${error.path}: ${error.message}` : error.message;
+  // Models exchange JSON, and users can point one at any file or at a server of another protocol.
+  if (error instanceof SyntaxError) return "the input or a server's response has an unexpected format";
   return error instanceof LimitError ? error.message : engineLimit(error);
 }
 

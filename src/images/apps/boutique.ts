@@ -1,4 +1,5 @@
 import { escapeHtml } from '../../lib/html-text.ts';
+import { LimitError } from '../../lib/limits.ts';
 import type { ImageContent } from '../../oci/catalogue.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Command } from '../../unix/task.ts';
@@ -211,6 +212,8 @@ const cart: Command = (task) => {
   return webService(spec)(task);
 };
 
+const MAX_USERS = 10_000;
+
 /** Visitors who click on something every few seconds. */
 const loadGenerator: Command = async (task) => {
   const [host = '', port = '80'] = (task.vars.get('FRONTEND_ADDR') ?? '').split(':');
@@ -237,8 +240,10 @@ const loadGenerator: Command = async (task) => {
       await task.sleep(SECOND + random.below(9 * SECOND));
     }
   };
-  await task.print(`Starting Locust 2.41.6\nSpawning ${task.vars.get('USERS') ?? '10'} users\n`);
-  for (let users = Number(task.vars.get('USERS') ?? 10) - 1; users > 0; users--) task.env.spawn(visitor);
+  const users = task.vars.get('USERS') ?? '10';
+  if (Number(users) > MAX_USERS) throw new LimitError(`${MAX_USERS} users`);
+  await task.print(`Starting Locust 2.41.6\nSpawning ${users} users\n`);
+  for (let others = Number(users) - 1; others > 0; others--) task.env.spawn(visitor);
   await visitor();
   return 0;
 };

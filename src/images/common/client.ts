@@ -1,4 +1,4 @@
-import { readJson } from '../../lib/json.ts';
+import { isObject, readJson } from '../../lib/json.ts';
 import { hostHeader, type Url } from '../../lib/url.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { createHttpClient } from '../../sim/net/http-client.ts';
@@ -70,17 +70,29 @@ export const askUrl = (
     timeout,
   );
 
-/** Asks a server that answers with JSON. People may name a server of another protocol, which closes the connection. */
+/**
+ * Asks a server that answers with JSON. People may name a server of another protocol, which closes the connection.
+ * `fields`: an object in this protocol has one of them.
+ */
 export async function askJson<T>(
   task: Task,
   host: string,
   port: number | string,
   request: RequestInit,
+  fields?: readonly string[],
 ): Promise<{ readonly reply: T } | NoAnswer> {
   const answer = await ask(task, host, port, request);
   if ('failure' in answer) return answer;
   const reply = readJson(answer.body);
-  return reply === undefined ? noAnswer('reset', host) : { reply: reply as T };
+  const isForeign = reply === undefined || (isObject(reply) && fields?.some((name) => name in reply) === false);
+  return isForeign ? noAnswer('reset', host) : { reply: reply as T };
+}
+
+/** Reads a response that should be a list. Throws SyntaxError if it comes from a server of another kind. */
+export function parseList<T>(body: string): readonly T[] {
+  const list: unknown = JSON.parse(body);
+  if (!Array.isArray(list)) throw new SyntaxError('not a list');
+  return list;
 }
 
 /** Opens a TCP connection and closes it again. Returns the failure, if any. */

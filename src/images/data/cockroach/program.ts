@@ -4,7 +4,7 @@ import { SECOND } from '../../../sim/env.ts';
 import { sh } from '../../../unix/shell/late.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
-import { ask, type NoAnswer } from '../../common/client.ts';
+import { ask, parseList, type NoAnswer } from '../../common/client.ts';
 import { missingInterface } from '../../apps/service.ts';
 import { execInPlace, flag, serveBeside, serveUntilStopped } from '../../common/server.ts';
 import { query, type Login } from '../sql/client.ts';
@@ -156,7 +156,7 @@ const init: Command = async (task) => {
 const nodes: Command = async (task) => {
   const answer = await request(task, 'NODES');
   if (answer === undefined) return 1;
-  const living: readonly Identity[] = JSON.parse(answer);
+  const living = parseList<Identity>(answer);
   const isTable = flag(task, 'format', task.tty ? 'table' : 'tsv') === 'table';
   const now = living[0]?.started ?? '';
   const result: Result = {

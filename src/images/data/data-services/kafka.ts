@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND } from '../../../sim/env.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import type { Page, Visit } from '../../apps/service.ts';
 import { askZooKeeper, zkCli } from '../../apps/zookeeper-client.ts';
-import { ask } from '../../common/client.ts';
+import { ask, parseList } from '../../common/client.ts';
 import { askPeers, isCopy, replicate } from './peers.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -179,7 +179,7 @@ const topics: Command = async (task) => {
   }
   const reply = await call(task, 'GET', '/topics');
   if (reply === undefined) return 1;
-  const names: readonly string[] = JSON.parse(reply.body);
+  const names = parseList<string>(reply.body);
   if (options['list'] !== undefined) {
     await task.print(names.map((name) => `${name}\n`).join(''));
     return 0;

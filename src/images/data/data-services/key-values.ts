@@ -2,7 +2,7 @@
 import { encodeBase64 } from '../../../lib/base64.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import type { Page, Visit } from '../../apps/service.ts';
-import { ask } from '../../common/client.ts';
+import { ask, parseList } from '../../common/client.ts';
 import { flag } from '../../common/server.ts';
 import { readSaved } from '../../common/saved-data.ts';
 import { askPeers, isCopy, replicate } from './peers.ts';
@@ -142,7 +142,7 @@ const etcdctl: Command = async (task) => {
     case 'member': {
       const reply = await request(task, address, 'GET', '/v1/agent/members');
       if (reply === undefined) return 1;
-      const members: readonly Member[] = JSON.parse(reply.body);
+      const members = parseList<Member>(reply.body);
       return print(
         members
           .map(({ name, ip }) => `${id(name)}, started, ${name}, http://${ip}:2380, http://${ip}:2379, false\n`)
@@ -170,7 +170,7 @@ const consulCommand: Command = async (task) => {
   if (verb === 'members') {
     const reply = await request(task, address, 'GET', '/v1/agent/members');
     if (reply === undefined) return 1;
-    const members: readonly Member[] = JSON.parse(reply.body);
+    const members = parseList<Member>(reply.body);
     const rows = [
       ['Node', 'Address', 'Status', 'Type', 'Build', 'Protocol', 'DC', 'Partition', 'Segment'],
       ...members.map(({ name, ip, version }) => [

@@ -1,4 +1,5 @@
 import { askJson } from '../../common/client.ts';
+import type { RequestInit } from '../../../sim/net/http.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { manageCluster } from './create-cluster.ts';
 import type { Reply } from './database.ts';
@@ -42,12 +43,13 @@ const FOR_PEOPLE = /^(?:info|lolwut|client (?:info|list)|cluster (?:info|nodes)|
 async function run(task: Task, session: Session, argv: readonly string[], tries = 5): Promise<number> {
   const { host, port, password, raw } = session;
   if (/^subscribe$/i.test(argv[0] ?? '')) return listen(task, session, argv.slice(1));
-  const answer = await askJson<Reply>(task, host, port, {
+  const request: RequestInit = {
     method: (argv[0] ?? '').toUpperCase(),
     path: argv[1] ?? '',
     body: JSON.stringify(argv),
     headers: password === undefined ? {} : { password },
-  });
+  };
+  const answer = await askJson<Reply>(task, host, port, request, ['status', 'error']);
   if ('failure' in answer) {
     await task.printError(`Could not connect to Redis at ${host}:${port}: ${answer.text}\n`);
     return 1;

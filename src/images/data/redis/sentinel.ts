@@ -1,3 +1,4 @@
+import { readJson } from '../../../lib/json.ts';
 import { toCivil } from '../../../lib/time.ts';
 import { SECOND, type Micros } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
@@ -109,7 +110,7 @@ class Sentinel {
     const headers: Readonly<Record<string, string>> = group.password === '' ? {} : { password: group.password };
     const request = { method: argv[0] ?? '', path: '', headers, body: JSON.stringify(argv) };
     const answer = await ask(this.#task, address.slice(0, at), address.slice(at + 1), request, SECOND);
-    return 'failure' in answer ? undefined : JSON.parse(answer.body);
+    return 'failure' in answer ? undefined : (readJson(answer.body) as Reply | undefined);
   }
 
   /** Looks at the group every second for as long as the sentinel runs. */

@@ -33,12 +33,13 @@ export async function query(
   { host, port, user, password, database, link }: Login,
   sql: string,
 ): Promise<QueryReply> {
-  const answer = await askJson<QueryReply & { readonly link?: Link }>(task, host, port, {
+  const request = {
     method: /^\s*(\w+)/.exec(sql)?.[1]?.toUpperCase() ?? 'PING',
     path: database,
     headers: { user, password, ...(link?.id ? { connection: link.id } : {}) },
     body: sql,
-  });
+  };
+  const answer = await askJson<QueryReply & { readonly link?: Link }>(task, host, port, request, ['result', 'error']);
   const next = 'failure' in answer ? undefined : answer.reply.link;
   // A transaction must not continue after one of its statements has not reached the database.
   const isBroken = next === undefined && sql !== '' && (Boolean(link?.id) || BEGINS.test(sql));
