@@ -5,18 +5,28 @@ import { DEBIAN_COMMANDS } from '../../linux/busybox.ts';
 import { reach } from '../../common/client.ts';
 import { bitnami, entrypoint } from '../../common/server.ts';
 import { isOfficial, leaveRoot, ownedDirectory } from '../../common/start-up.ts';
-import { initializing, mongod } from './server.ts';
+import { initializing, mongod, rootUsers } from './server.ts';
 import { runInitFiles } from '../init-files.ts';
 import { setting } from '../sql/server.ts';
 import { command, mongosh, runFile } from './shell.ts';
 
 const DATA = ['/data/configdb', '/data/db'];
+const INCOMPLETE_ROOT = `error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'
+       both must be specified for a user to be created
+`;
 
 /** Scripts run once, when the new server answers. One that fails stops the server, and the container exits with its code. */
 const start: Command = async (task) => {
   let failure: number | undefined;
   const code = await entrypoint('mongod', async () => {
     if (!(await leaveRoot(task, isOfficial(task, 'mongo'), 'mongodb', DATA))) return 1;
+    const [user, pwd] = [setting(task, 'MONGO_INITDB_ROOT_USERNAME'), setting(task, 'MONGO_INITDB_ROOT_PASSWORD')];
+    if (isOfficial(task, 'mongo') && (user === '') !== (pwd === '')) {
+      await task.printError(INCOMPLETE_ROOT);
+      return 1;
+    }
+    // Bitnami's image has a default for the name.
+    if (pwd !== '') rootUsers.set(task, { user: user || 'root', pwd });
     if (task.fs.kind('/data/db/journal') !== undefined || task.argv.includes('--replSet')) return undefined;
     task.env.spawn(async () => {
       failure = await initialize(task);

@@ -6,7 +6,6 @@ import { READ_ONLY } from '../../../unix/file-system.ts';
 import { errnoOf, hasSetting, isOfficial, problemOf } from '../../common/start-up.ts';
 import type { Command, Task } from '../../../unix/task.ts';
 import { flag, serveUntilStopped, sync } from '../../common/server.ts';
-import { setting } from '../sql/server.ts';
 import { bindIp, listenIp } from '../../common/listener.ts';
 import { readJournal } from '../../common/saved-data.ts';
 import { ReplicaSet } from './replica-set.ts';
@@ -144,11 +143,12 @@ function identified(task: Task, operation: Operation): Operation {
   return { ...operation, args: [Array.isArray(given) ? given.map(one) : one(given)] };
 }
 
-/** The accounts besides the root user's. */
 const USERS = { database: 'admin', collection: 'system.users' };
 
 /** Servers whose init files are running. Until they finish, clients inside the Pod need no login. */
 export const initializing = new WeakSet<Task>();
+/** The root user that the entrypoint creates if the server's database is new. */
+export const rootUsers = new WeakMap<Task, { readonly user: string; readonly pwd: string }>();
 
 export const mongod: Command = async (task) => {
   if (/^--?version$/.test(task.argv[1] ?? '')) {
@@ -172,10 +172,6 @@ export const mongod: Command = async (task) => {
     const body = JSON.stringify({ ctx: context, msg, ...(Object.keys(attr).length === 0 ? {} : { attr }) });
     const start = `{"t":{"$date":"${date}"},"s":"${severity}",  ${`"c":"${component}",`.padEnd(16)}${`"id":${id},`.padEnd(14)}`;
     return task.print(`${start}${body.slice(1)}\n`);
-  };
-  const accounts = {
-    user: setting(task, 'MONGO_INITDB_ROOT_USERNAME'),
-    password: setting(task, 'MONGO_INITDB_ROOT_PASSWORD'),
   };
   if (task.fs.kind(data) !== 'directory') {
     await log(20557, 'STORAGE', 'initandlisten', 'DBException in initAndListen, terminating', {
@@ -203,6 +199,7 @@ export const mongod: Command = async (task) => {
     await log(23092, 'ASSERT', 'initandlisten', '\n\n***aborting after fassert() failure\n\n', {}, 'F');
     return 14;
   }
+  const isNew = task.fs.kind(`${data}/journal`) === undefined;
   const problem = problemOf(() => task.fs.makeDirectory(`${data}/journal`));
   if (problem !== undefined) {
     const error = `boost::filesystem::create_directory: ${problem} [system:${errnoOf(problem)}]: "${data}/journal"`;
@@ -210,6 +207,16 @@ export const mongod: Command = async (task) => {
     return 100;
   }
   task.fs.write(`${data}/mongod.lock`, `${task.pid}\n`);
+  const root = rootUsers.get(task);
+  if (root !== undefined && isNew) {
+    const creation = { ...USERS, name: 'insertOne', args: [{ _id: `admin.${root.user}`, ...root }] };
+    execute(databases, creation);
+    task.fs.append(journal, `${JSON.stringify(creation)}\n`);
+    await sync(task);
+  }
+  const requiresLogin = root !== undefined || task.argv.includes('--auth');
+  const hasUser = (filter: Document): boolean =>
+    execute(databases, { ...USERS, name: 'findOne', args: [filter] }).value !== null;
   await task.work(SECOND / 10);
   // Most of the time, it waits for its disk.
   await task.sleep((SECOND * 2) / 5);
@@ -239,13 +246,7 @@ export const mongod: Command = async (task) => {
     const { headers, body } = exchange.request;
     const reply = (result: { value: Value } | { error: string }): void => exchange.respond(200, JSON.stringify(result));
     const { user, password: pwd = '' } = headers;
-    const isRoot = user === accounts.user && pwd === accounts.password;
-    if (
-      user !== undefined &&
-      !isRoot &&
-      execute(databases, { ...USERS, name: 'findOne', args: [{ user, pwd }] }).value === null
-    )
-      return reply({ error: 'Authentication failed.' });
+    if (user !== undefined && !hasUser({ user, pwd })) return reply({ error: 'Authentication failed.' });
     const given = readJson(body);
     if (!isOperation(given)) return exchange.respond(200, OVER_HTTP);
     const operation = identified(task, given.name === 'createUser' ? { ...given, ...USERS, name: 'insertOne' } : given);
@@ -260,9 +261,10 @@ export const mongod: Command = async (task) => {
       if (!(error instanceof MongoError)) throw error;
       return reply({ error: error.message });
     }
-    const isInitScript = initializing.has(task) && exchange.peer.startsWith('127.0.0.1:');
-    if (accounts.user !== '' && headers['user'] === undefined && !isInitScript)
-      return reply({ error: `Command ${operation.name} requires authentication` });
+    // MongoDB's localhost exception lets a client inside the Pod create the first user.
+    const isSetUp = initializing.has(task) || (given.name === 'createUser' && !hasUser({}));
+    if (requiresLogin && user === undefined && !(isSetUp && exchange.peer.startsWith('127.0.0.1:')))
+      return reply({ error: `Command ${given.name} requires authentication` });
     try {
       if (replicaSet?.isPrimary === false && /^(?:create|insert|update|delete|drop)/.test(operation.name))
         throw new MongoError('not primary');

@@ -32,7 +32,7 @@ export class Broker {
     return fs.kind(file) === 'file' ? readSaved<T>(this.#task, file) : undefined;
   }
 
-  async #save(): Promise<void> {
+  async save(): Promise<void> {
     const { fs } = this.#task;
     fs.makeDirectory(this.#folder);
     fs.write(`${this.#folder}/msg_store.json`, JSON.stringify([...this.#queues]));
@@ -54,7 +54,7 @@ export class Broker {
     if (fresh.length === 0) return;
     members.push(...fresh);
     members.sort();
-    await this.#save();
+    await this.save();
     for (const node of members)
       if (node !== nodeOf(this.#task) && !fresh.includes(node))
         await request(this.#task, node.split('@')[1] ?? '', 'members', members);
@@ -73,14 +73,14 @@ export class Broker {
     const queue = this.#queues.get(name) ?? [];
     if (method === 'PUBLISH') {
       this.#queues.set(name, [...queue, body]);
-      await this.#save();
+      await this.save();
       return exchange.respond(200);
     }
     if (method !== 'GET') return exchange.respond(200, this.list());
     const [message, ...rest] = queue;
     if (message === undefined) return exchange.respond(204);
     this.#queues.set(name, rest);
-    await this.#save();
+    await this.save();
     exchange.respond(200, message);
   }
 
@@ -88,7 +88,7 @@ export class Broker {
     switch (action) {
       case 'change':
         this.#definitions = given as Definitions;
-        await this.#save();
+        await this.save();
         return true;
       case 'join':
         return this.join(String(given));

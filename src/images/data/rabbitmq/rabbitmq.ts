@@ -26,6 +26,11 @@ const server: Command = async (task) => {
     `\n  ##  ##      RabbitMQ ${version}\n  ##  ##\n  ##########  Copyright (c) 2007-2025 Broadcom Inc and/or its subsidiaries\n  ######  ##\n  ##########  Licensed under the MPL 2.0. Website: https://rabbitmq.com\n\n`,
   );
   await task.work(2 * SECOND);
+  if (isOfficial(task, 'rabbitmq')) {
+    task.fs.makeDirectory(`${DATA}/mnesia`);
+    // The first start creates the default user, so later changes to its variables have no effect.
+    await broker.save();
+  }
   if (!(await discover(task, broker, version, log))) {
     await task.printError('\nBOOT FAILED\n===========\nException during startup:\n\nerror:{badmatch,ok}\n');
     return 1;

@@ -37,6 +37,8 @@ async function readOptions(task: Task): Promise<Options> {
       if (words[i]?.startsWith('-') === false) operands.push(words[i] ?? '');
     } else if (value === '' && 'hPuDe'.includes(letter)) values.set(letter, words[++i] ?? '');
     else values.set(letter, value);
+    // Options without a value can share a word with the next one, as in `-Nse`.
+    if (value !== '' && /^[ABNfrstv]$/.test(letter ?? '')) words.splice(i + 1, 0, `-${value}`);
   }
   let password = values.get('p') ?? task.vars.get('MYSQL_PWD') ?? '';
   if (values.get('p') === '') {

@@ -150,9 +150,17 @@ export function saveVersion(task: Task): void {
   task.fs.write(TABLESPACE, versionOf(task));
 }
 
+const MYSQL_DATA_ERRORS = [
+  '0 [ERROR] InnoDB: MySQL-8.0 tablespace in ./ibdata1',
+  '0 [ERROR] InnoDB: Restart in MySQL for migration/recovery.',
+  '0 [ERROR] Aborting',
+];
+
 /** Why the server can't use the data of an earlier one. */
 export function oldDataErrors(task: Task): readonly string[] | undefined {
-  if (!isOfficial(task, 'mysql') || !task.fs.isFile(TABLESPACE)) return undefined;
+  if (!task.fs.isFile(TABLESPACE)) return undefined;
+  if (isOfficial(task, 'mariadb')) return /^[89]\./.test(task.fs.read(TABLESPACE)) ? MYSQL_DATA_ERRORS : undefined;
+  if (!isOfficial(task, 'mysql')) return undefined;
   const isWritable = task.fs.writeProblem(TABLESPACE) === undefined;
   const readOnly = "The innodb_system data file 'ibdata1' must be writable";
   const written = isWritable ? versionId(task.fs.read(TABLESPACE)) : NaN;
