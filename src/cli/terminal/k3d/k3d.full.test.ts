@@ -73,6 +73,11 @@ describe('on an empty start', () => {
     await eventually('kubectl top nodes', 'k3d-fen-agent-0');
   });
 
+  it("forwards to a Pod's own port 80, although Traefik has that host port", async () => {
+    const forward = 'kubectl port-forward deploy/web 8611:80 & sleep 3';
+    expect(await type(`${forward}; curl -si localhost:8611/none; kill $!`)).toMatch(/^Server: nginx.*<center>nginx/ims);
+  });
+
   it('reaches the laptop from a Pod, except on a port that is bound to 127.0.0.1', async () => {
     const get = (port: number) => type(`kubectl exec deploy/web -- curl -sSm 3 host.k3d.internal:${port}`);
     expect(await get(8082)).toContain(NGINX);
