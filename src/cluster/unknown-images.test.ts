@@ -59,6 +59,13 @@ it("takes an image's ID in place of its name", async () => {
   expect(await cluster.type('docker rmi sha256:$(docker images -q ash)')).toBe('Untagged: ann/ash:2\n');
 });
 
+it('pushes a pulled image under a new name', async () => {
+  await cluster.type('docker pull nginx:1.27; docker tag nginx:1.27 ann/mirror:1');
+  expect(await cluster.type('docker push -q ann/mirror:1')).toBe('docker.io/ann/mirror:1\n');
+  await cluster.type('kubectl run mirror --image=ann/mirror:1; sleep 10');
+  expect(await cluster.type('kubectl exec mirror -- nginx -v')).toContain('nginx/1.27');
+});
+
 it('says what the checks of a stand-in are worth', async () => {
   const container = { name: 'a', image: 'wood/yew:1', readinessProbe: { httpGet: { path: '/typo', port: 80 } } };
   const overrides = JSON.stringify({ spec: { containers: [container] } });

@@ -8,7 +8,7 @@ import type { Laptop } from '../laptop.ts';
 import { DOCKER_VERSION, INFO_TEXT, VERSION_TEXT } from './about.ts';
 import { findImage, fullName, humanAge, imageIn, keepImages, localImages, shortName, tagOf } from './local-images.ts';
 import { nodeImages, removeFromNodes, usesNode, type ListedImage } from './node-images.ts';
-import { askRegistry, keepOwnImages, loadImage, manifestPath, upload } from './registry.ts';
+import { askRegistry, keepOwnImages, loadImage, manifestPath, pulledContent, upload } from './registry.ts';
 import { refuseToRun } from './run.ts';
 import { OTHER_COMMANDS, readArguments, type Arguments } from './usage.ts';
 
@@ -151,12 +151,16 @@ async function images(task: Task, laptop: Laptop, { operands, options }: Argumen
 
 async function tag(task: Task, laptop: Laptop, { operands }: Arguments): Promise<number> {
   const [from = '', to = ''] = operands.map(fullName);
-  const image = findImage(task, operands[0] ?? '');
+  const [word = ''] = operands;
+  const local = findImage(task, word);
+  const image = local ?? imageIn((await listImages(task, laptop)) ?? [], word);
   if (image === undefined)
     return say(task, `Error response from daemon: No such image: ${shortName(from)}:${tagOf(from)}\n`, 1);
-  const content = image.content === undefined ? {} : { content: { ...image.content, image: to } };
-  await keepOwnImages(task, [{ ...image, ...content, name: to, isTagged: true }]);
-  if (image.content !== undefined) await shareWithNode(task, laptop, [to]);
+  const content = local?.content ?? (await pulledContent(task, image.name));
+  if (content === undefined) return 1;
+  const { id, bytes, createdAt = task.env.now() } = image;
+  await keepOwnImages(task, [{ name: to, id, bytes, createdAt, content: { ...content, image: to } }]);
+  await shareWithNode(task, laptop, [to]);
   return 0;
 }
 

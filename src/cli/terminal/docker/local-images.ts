@@ -11,12 +11,10 @@ export interface LocalImage {
   readonly createdAt: number;
   /** The image in the form that a registry accepts. */
   readonly content?: object;
-  /** Its name comes from `docker tag`. */
-  readonly isTagged?: true;
 }
 
 /** Whether the user has named this image, so that no registry has it before a push. */
-export const isOwn = ({ content, isTagged }: LocalImage): boolean => content !== undefined || isTagged === true;
+export const isOwn = ({ content }: LocalImage): boolean => content !== undefined;
 
 const FILE = '.docker/images.json';
 const fileOf = (task: Task): string => `${task.vars.get('HOME') ?? '/root'}/${FILE}`;

@@ -1,4 +1,4 @@
-import { LOADS_PATH, STAND_INS_PATH } from '../../../api/build.ts';
+import { BUILD_PATH, LOADS_PATH, STAND_INS_PATH, type BuildAnswer, type BuildRequest } from '../../../api/build.ts';
 import { registryAddress } from '../../../api/ports.ts';
 import { SECOND } from '../../../sim/env.ts';
 import { RpcFailure, type HttpResponse } from '../../../sim/net/http.ts';
@@ -50,6 +50,15 @@ export async function upload(
   const refusal: { errors: { message: string }[] } = JSON.parse(answer.body);
   await task.printError(`${task.name}: ${file === '' ? '' : `${file}: `}${refusal.errors[0]?.message ?? ''}\n`);
   return undefined;
+}
+
+/** The laptop keeps only the name of a pulled image, so the builder supplies its content. Undefined: the reason is printed. */
+export async function pulledContent(task: Task, name: string): Promise<object | undefined> {
+  const request: BuildRequest = { image: name, dockerfile: `FROM ${name}`, files: {}, args: {} };
+  const answer = await askRegistry(task, { method: 'POST', path: BUILD_PATH, body: JSON.stringify(request) });
+  const { image, problem }: Partial<BuildAnswer> = answer === undefined ? {} : JSON.parse(answer.body);
+  if (problem !== undefined) await task.printError(`${task.name}: ${problem}\n`);
+  return image;
 }
 
 /** Brings a local image to all machines of the cluster, so that pods need no registry. */

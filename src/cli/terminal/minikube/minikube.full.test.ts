@@ -99,8 +99,9 @@ describe('one cluster from start to delete', () => {
     await onNode(
       'echo FROM busybox | docker build -t one -t two -; docker tag one three; docker pull redis:7; docker rmi one',
     );
+    await onNode('docker tag registry.k8s.io/pause:3.10 four');
     const names = (await onNode('docker images')).match(/^\S+/gm);
-    expect(names).toEqual(expect.arrayContaining(['registry.k8s.io/kube-apiserver', 'two', 'three', 'redis']));
+    expect(names).toEqual(expect.arrayContaining(['registry.k8s.io/kube-apiserver', 'two', 'three', 'four', 'redis']));
     expect(names).not.toContain('early');
     expect(names).not.toContain('one');
   });
