@@ -94,7 +94,7 @@ function lookupTexts(world: World, { asker, name, packet, outage }: FailedLookup
 
 export function dnsOutageTexts(outage: DnsOutage): string[] {
   if (outage.kind === 'no-endpoints')
-    return ['Service kube-dns had no ready endpoints.', ...whyNoEndpoint(outage.service)];
+    return [`Service kube-dns ${lackOf(outage.service, 'past')}.`, ...whyNoEndpoint(outage.service)];
   const nodes = new Set(outage.pods.map(({ spec }) => spec?.nodeName ?? ''));
   return [`All Pods behind Service kube-dns had stopped. They ran on ${listed([...nodes])}.`];
 }
@@ -141,7 +141,7 @@ export function connectionTexts(world: World, trip: Trip, reason: ConnectionReas
       const { namespace, name, port } = reason.service;
       const service = `${namespace}/${name}${port?.name === undefined ? '' : `:${port.name}`}`;
       return [
-        `Service ${service} has no ready endpoints, so ${reason.host} rejects connections to it.`,
+        `Service ${service} ${lackOf(reason.service)}, so ${reason.host} rejects connections to it.`,
         ...whyNoEndpoint(reason.service),
       ];
     }

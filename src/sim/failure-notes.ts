@@ -1,5 +1,6 @@
 // Notes that say why a command or a container failed.
 import type { Micros, ProcessId, Protocol } from './basics.ts';
+import type { PodPart } from './isolation.ts';
 
 /** A tool that makes several calls has exited. Only its status tells whether a failed call mattered. */
 export interface ClientNote {
@@ -54,8 +55,17 @@ export interface FileNote {
   readonly path: string;
   /** 'hidden': the image has the file, but a mount covers it. 'unmounted': only the machine has it. */
   readonly problem: FileProblem;
+  /** The ID of the container that couldn't start, if the runtime found the problem. */
+  readonly container?: string;
   readonly user: { readonly uid: number; readonly gid: number };
   readonly owner?: { readonly uid: number; readonly gid: number; readonly mode: number } | undefined;
 }
 
-export type FileProblem = 'denied' | 'not-owner' | 'read-only' | 'full' | 'hidden' | 'unmounted';
+export type FileProblem = 'denied' | 'not-owner' | 'not-executable' | 'read-only' | 'full' | 'hidden' | 'unmounted';
+
+/** A process couldn't listen on a port, because another one has it. */
+export interface PortNote {
+  readonly type: 'port.taken';
+  readonly port: number;
+  readonly holder: { readonly id: ProcessId; readonly program: string; readonly partOf: PodPart | undefined };
+}

@@ -3,7 +3,7 @@ import type { Action } from './action.ts';
 import type { IpRoute, MessageLabel, Micros, ProcessId, Protocol, CloseReason } from './basics.ts';
 import type { BrowserNote } from './browser-notes.ts';
 import type { Outage } from './faults/outage.ts';
-import type { ClientNote, CredentialsNote, DiscoveryNote, DistrustNote, FileNote } from './failure-notes.ts';
+import type { ClientNote, CredentialsNote, DiscoveryNote, DistrustNote, FileNote, PortNote } from './failure-notes.ts';
 import type { HostSpec } from './host-spec.ts';
 import type { Isolation } from './isolation.ts';
 import type { LoadRecord, WorkNote } from './load-records.ts';
@@ -445,6 +445,7 @@ export type TraceNote =
   | FileNote
   | KubeadmWaitNote
   | LookupNote
+  | PortNote
   /** net.ipv4.ip_forward was written. */
   | { readonly type: 'forwarding' }
   | PodStepNote
@@ -487,6 +488,8 @@ export type TraceNote =
   | { readonly type: 'election.skipped' }
   /** The `host:port` of a component's API servers, or of an API server's etcd members. */
   | { readonly type: 'servers'; readonly addresses: readonly string[] }
+  /** The Ingresses that an ingress controller serves, as `namespace/name`. */
+  | { readonly type: 'ingresses'; readonly names: readonly string[] }
   /** A kubelet has started for the Node of this name, which need not be its machine's. */
   | { readonly type: 'node.name'; readonly name: string }
   /** A component has started in this version: `v1.36.3`, or `3.6.8` for etcd. */

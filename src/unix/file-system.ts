@@ -150,6 +150,11 @@ export class FileSystem {
     return mode === undefined || ((mode & 0o111) !== 0 && this.#allows(path, EXECUTE));
   }
 
+  /** Reports that a file couldn't be run because of its mode. */
+  executionFailed(path: string): void {
+    this.#onFailure?.(this, path, 'not-executable');
+  }
+
   /** Why the process cannot write to a file or directory, or create it. Models access(2). */
   writeProblem(path: string): string | undefined {
     const real = this.#follow(path);

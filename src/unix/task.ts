@@ -401,7 +401,10 @@ export function lookUp(commands: CommandTable, fs: FileSystem, word: string, cwd
   // A download of a real binary such as kubectl cannot run here, so the built-in one stays.
   if (file !== undefined && (own === undefined || file.endsWith('.sh') || isProgram(fs.head(path)))) {
     if (fs.mayExecute(path)) return { command: fileCommand(fs.head(path), file, search), file };
-    if (!isName || own === undefined || isRemoved) return { error: 'permission denied' };
+    if (!isName || own === undefined || isRemoved) {
+      fs.executionFailed(path);
+      return { error: 'permission denied' };
+    }
   }
   if (own !== undefined && (!isRemoved || file !== undefined)) return { command: own };
   if (!isName && fs.kind(path) === 'directory') return { error: 'is a directory' };

@@ -1,7 +1,13 @@
+import {
+  diagnoseIngressController,
+  INGRESS_CLASSES,
+  type IngressService,
+} from '../../observe/diagnosis/ingress-controller.ts';
 import { diagnoseService, leadsNowhere, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
-import { PREFIX, readAs } from '../../observe/store/stored.ts';
+import { listed } from '../../observe/selectors/words.ts';
+import { nameIn, readAs } from '../../observe/store/stored.ts';
 import type { StoredObject, World } from '../../observe/model/world.ts';
 import type { Answer } from './answer.ts';
 import { ingressControllerHint } from './local-cluster.ts';
@@ -9,40 +15,46 @@ import { lackOf } from './service.ts';
 
 /** Says whether a controller serves an Ingress, and which of its paths lead nowhere. */
 export function answerOfIngress(run: Observed, stored: StoredObject): Answer {
-  const { world } = run;
-  const { spec, status } = readAs('ingresses', stored);
-  const name = spec?.ingressClassName;
-  const hint = ingressControllerHint(world);
-  if (name === undefined && !needsNoClass(world, stored))
-    return {
-      bad: true,
-      says: 'No controller serves it because it has no IngressClass.',
-      ...(hint && { details: [hint] }),
-    };
-  if (name !== undefined && !world.objects.has(`/registry/ingressclasses/${name}`))
-    return {
-      bad: true,
-      says: `No controller serves it because IngressClass ${name} does not exist.`,
-      details: [hint ?? 'Install a controller: kubectl apply -f ingress-nginx.yaml'],
-    };
-  const address = (status?.loadBalancer?.ingress ?? []).length > 0;
-  const details = address ? [] : ['It has no address yet, but its controller will report one within a minute.'];
+  const controller = diagnoseIngressController(run.world, stored);
   const paths = backendsOf(run, stored);
   const failures = paths.flatMap(({ where, service }) =>
     leadsNowhere(service) ? [`Requests to ${where} fail: Service ${service.name} ${lackOf(service)}.`] : [],
   );
+  if (isUnserved(controller))
+    return { bad: true, says: unservedText(controller), details: remediesOf(run.world, controller) };
+  const details = progressTexts(controller);
   const [first, ...others] = failures;
   if (first !== undefined) return { bad: true, says: first, details: [...others, ...details] };
   const routes = paths.map(({ where, service }) => `${where} routes to Service ${service.name}.`);
-  return { bad: false, says: 'Every path routes to a ready endpoint.', details: [...routes, ...details] };
+  if (paths.length === 0) return { bad: false, says: 'None of its paths routes to a Service.', details };
+  const hasAlias = paths.some(({ service }) => service.kind === 'alias');
+  const says = `Every path routes to a ready endpoint${hasAlias ? ' or an ExternalName Service' : ''}.`;
+  return { bad: false, says, details: [...routes, ...details] };
 }
 
-/** It names its controller in the old annotation, or it has no class and a controller takes those, as in minikube and kind. */
-export function needsNoClass(world: World, stored: StoredObject): boolean {
-  const { metadata, spec } = readAs('ingresses', stored);
-  if (metadata?.annotations?.['kubernetes.io/ingress.class'] !== undefined) return true;
-  const takesClassless = ({ value }: StoredObject): boolean => /"--watch-ingress-without-class(=true)?"/.test(value);
-  return spec?.ingressClassName === undefined && storedUnder(world, PREFIX.deployments).some(takesClassless);
+export const isUnserved = ({ state }: IngressService): boolean => state === 'missing' || state === 'ignored';
+
+function unservedText({ state, className, hasClass }: IngressService): string {
+  if (className === undefined && state === 'missing') return 'No controller is watching Ingresses.';
+  if (className === undefined) return 'No controller serves it because it has no IngressClass.';
+  if (!hasClass) return `No controller serves it because IngressClass ${className} does not exist.`;
+  return state === 'missing'
+    ? `IngressClass ${className} exists, but no controller is watching Ingresses.`
+    : `None of the running ingress controllers has accepted it, although IngressClass ${className} exists.`;
+}
+
+function remediesOf(world: World, { state, hasClass }: IngressService): string[] {
+  if (hasClass) return [];
+  const classes = storedUnder(world, INGRESS_CLASSES).map(({ key }) => nameIn(key));
+  if (classes.length > 0) return [`The cluster has IngressClass ${listed(classes)}, which ingressClassName can name.`];
+  if (state === 'ignored') return ['An ingress controller is running, but the cluster has no IngressClass.'];
+  return [ingressControllerHint(world) ?? 'Install a controller: kubectl apply -f ingress-nginx.yaml'];
+}
+
+function progressTexts({ state, hasAddress }: IngressService): string[] {
+  if (state === 'pending') return ['No controller has accepted it yet.'];
+  if (state === 'unknown') return ["It has an address, but Kubarium can't tell whether a controller serves it."];
+  return hasAddress ? [] : ["Its controller serves it, but hasn't published an address."];
 }
 
 /** The Service behind each path of an Ingress. */

@@ -1,6 +1,7 @@
 // Outages whose obvious suspect is innocent, or whose evidence is kept by another component. The tests continue one run.
 import { beforeAll, expect, test } from 'vitest';
 import type { Target } from '../../observe/model/target.ts';
+import { objectOf } from '../../observe/store/stored.ts';
 import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
 import { asked } from '../questions/asked.testing.ts';
 
@@ -72,13 +73,101 @@ test('Why? shows what DNS, the kubelet, the scheduler and a claim have recorded'
   await run.type('kubectl delete deployments --all');
 });
 
-test('a denied command names the limit of the rule that nearly fits', async () => {
+test('Why? names the Secret, the container and the volume that a Pod stumbles over', async () => {
+  const image = 'registry.example.com/team/pay:1.0';
+  const scripts = { volumes: [{ name: 's', configMap: { name: 'scripts' } }] };
+  const script = (...command: string[]) => ({ ...busybox(...command), volumeMounts: [{ name: 's', mountPath: '/s' }] });
+  const nginx = (name: string) => ({ name, image: 'nginx' });
+  await run.cluster.save('pay.yaml', `image: ${image}\nport: 8080\nlogin: {username: kim, password: open}`);
+  const login = '--docker-username=kim --docker-password=open';
   await run.type(
-    'kubectl create role one --verb=list --resource=secrets --resource-name=token',
-    'kubectl create rolebinding one --role=one --user=kim',
+    'docker push pay.yaml',
+    `kubectl -n kube-public create secret docker-registry regcred --docker-server=registry.example.com ${login}`,
+    `kubectl create secret docker-registry hub ${login}`,
+    'kubectl -n kube-public create configmap settings',
+    'kubectl create configmap scripts --from-literal=run.sh=true',
   );
-  await run.cluster.type('kubectl get secrets --as=kim');
-  expect(why((await run.until(/^User kim/)).subject)).toMatch(/resourceNames that limit list on secrets to token/);
+  await run.apply(
+    app('elsewhere', { image }, { imagePullSecrets: [{ name: 'regcred' }] }),
+    app('hub', { image }, { imagePullSecrets: [{ name: 'hub' }] }),
+    app('anonymous', { image }),
+    app('settings', { envFrom: [{ configMapRef: { name: 'settings' } }] }),
+    app('pair', {}, { containers: [nginx('storefront'), nginx('admin')] }),
+    app('node', {}, { hostNetwork: true }, { replicas: 2 }),
+    app('command', script('/s/run.sh'), scripts),
+    app('shell', script('sh', '-c', 'cd /s; ./run.sh'), scripts),
+    app('probed', { ...script('sleep', '1d'), readinessProbe: { exec: { command: ['/s/run.sh'] } } }, scripts),
+  );
+  await run.type('sleep 40');
+  const of = (name: string): string => whyOf(`deployments/default/${name}`);
+  expect.soft(of('elsewhere')).toMatch(/regcred doesn't exist in namespace default\.\n.* in kube-public/);
+  expect.soft(of('hub')).toMatch(/Secret hub has a login for https:\/\/index\.docker\.io/);
+  expect.soft(of('anonymous')).toMatch(/has no imagePullSecrets/);
+  expect.soft(of('settings')).toMatch(/There is a ConfigMap settings in kube-public/);
+  expect.soft(of('pair')).toMatch(/Container storefront was already listening on port 80/);
+  expect.soft(of('node')).toMatch(/hostNetwork.* Pod node-\S+ was already listening on port 80/);
+  for (const name of ['command', 'shell', 'probed'])
+    expect.soft(of(name)).toMatch(/volume s \(ConfigMap scripts\).* 0644, so it isn't executable.*defaultMode/);
+  await run.type('kubectl delete deployments --all');
+});
+
+test('a failed request leads to a selector that is too wide, and to a volume without an index page', async () => {
+  const labelled = (name: string, container: object, pod = {}) => ({
+    ...v1('Pod', name, podSpec(container, pod)),
+    metadata: { name, labels: { app: 'front' } },
+  });
+  const volumeMounts = [{ name: 'pages', mountPath: '/usr/share/nginx/html' }];
+  await run.apply(
+    labelled('site', { volumeMounts }, { volumes: [{ name: 'pages', hostPath: { path: '/srv/pages' } }] }),
+    labelled('cache', { image: 'redis' }),
+    v1('Service', 'front', { type: 'NodePort', selector: { app: 'front' }, ports: [{ port: 80, nodePort: 30400 }] }),
+  );
+  await run.type('kubectl wait pod site cache --for=condition=Ready; sleep 3');
+  const answers: string[] = [];
+  for (let i = 0; i < 8; i++) {
+    await run.cluster.type('curl http://10.0.0.21:30400/');
+    answers.push(why((await run.until(/403|refused|connect/i)).subject));
+  }
+  const all = answers.join('\n\n');
+  expect(all).toMatch(/selector app=front of Service front matches the labels of cache as well as site/);
+  expect(all).toMatch(/volume pages \(hostPath \/srv\/pages\).* only the files at that path on worker-1/);
+  expect(whyOf('services/specs/default/front')).toMatch(/matches the Pods of cache and site/);
+  await run.type('kubectl delete pod/site pod/cache service/front');
+});
+
+test("without a clue, Why? shows the object's own Warning Events", async () => {
+  await run.apply(app('quiet', busybox('false')));
+  await run.type('kubectl create configmap watched; sleep 20');
+  const warn = async (key: string, message: string): Promise<void> => {
+    const { kind, metadata } = objectOf(run.model.world.objects.get(`/registry/${key}`));
+    const involvedObject = { kind, name: metadata?.name, namespace: 'default', uid: metadata?.uid };
+    const event = { type: 'Warning', reason: 'Audit', message, involvedObject };
+    await run.apply({ apiVersion: 'v1', kind: 'Event', metadata: { name: `${metadata?.name}.1` }, ...event });
+    expect(whyOf(key)).toMatch(new RegExp(`It has a Warning Event from .*\\nAudit: ${message}$`, 'm'));
+  };
+  await warn('deployments/default/quiet', 'its licence has expired');
+  await warn('configmaps/default/watched', 'a key is missing');
+  expect(whyOf('deployments/default/quiet')).not.toMatch(/Back-off restarting/);
+  await run.type('kubectl delete deployment/quiet');
+});
+
+test("a webhook's Service that is gone isn't said to lack Pods", async () => {
+  const rules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];
+  const clientConfig = { service: { name: 'checker', namespace: 'default' } };
+  await run.apply(service('checker', { app: 'checker' }), {
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingWebhookConfiguration',
+    metadata: { name: 'check' },
+    webhooks: [
+      { name: 'check.example.com', admissionReviewVersions: ['v1'], sideEffects: 'None', clientConfig, rules },
+    ],
+  });
+  await run.type('kubectl delete service checker; sleep 2');
+  await run.cluster.type('kubectl create secret generic token');
+  const { subject } = await run.until(/^The webhook check.example.com is failing.* Its Service does not exist\.$/);
+  expect(why(subject)).toMatch(/Its Service default\/checker does not exist/);
+  expect(asked(run, subject ?? '').origin?.command).toMatch(/^kubectl delete service checker/);
+  await run.type('kubectl delete validatingwebhookconfiguration check');
 });
 
 test('a Pod that Helm waits for mentions the hook that comes after it', async () => {
@@ -101,10 +190,32 @@ test('a Pod that Helm waits for mentions the hook that comes after it', async ()
   await run.type('helm uninstall wiki');
 });
 
+test('an Ingress only waits for a controller that is running and has accepted it', async () => {
+  const annotate = (name: string) => `kubectl annotate ingress wiki --overwrite kubernetes.io/ingress.class=${name}`;
+  const scale = (replicas: number) =>
+    `kubectl -n ingress-nginx scale deployment ingress-nginx-controller --replicas=${replicas}`;
+  const answer = (): string => whyOf('ingress/default/wiki');
+  await run.type(
+    'kubectl run wiki --image=nginx --expose --port=80',
+    'kubectl create ingress wiki --default-backend=wiki:80',
+    annotate('nginx'),
+  );
+  await run.until(/^Ingress wiki has no ingress controller\. No controller is watching Ingresses/);
+  await run.type('kubectl apply -f ingress-nginx-cloud.yaml');
+  expect(answer()).toMatch(/No controller has accepted it yet/);
+  await run.type('sleep 90');
+  expect(answer()).toMatch(/^Every path routes to a ready endpoint\.\n[^\n]*$/);
+  await run.type(annotate('traefik'), 'sleep 6');
+  await run.until(/^Ingress wiki has no ingress controller\. No running controller has accepted it/);
+  expect(answer()).toMatch(/IngressClass traefik does not exist\.\nThe cluster has IngressClass nginx/);
+  await run.type(annotate('nginx'), 'sleep 6', scale(0), 'sleep 30');
+  expect(answer()).toMatch(/^IngressClass nginx exists, but no controller is watching Ingresses/);
+  await run.type(scale(1), 'kubectl delete ingress,service,pod wiki; sleep 30');
+});
+
 test("a distrusted certificate leads to the ingress controller's warning, until the Secret exists", async () => {
   const createSecret = 'create secret tls blog-tls --cert=c.pem --key=k.pem';
   await run.type(
-    'kubectl apply -f ingress-nginx-cloud.yaml',
     'openssl req -x509 -newkey rsa:2048 -nodes -keyout k.pem -out c.pem -subj /CN=blog.test',
     `kubectl -n kube-public ${createSecret}`,
     'kubectl run blog --image=nginx --expose --port=80',
@@ -118,6 +229,15 @@ test("a distrusted certificate leads to the ingress controller's warning, until 
   expect(await visit()).toMatch(/Secret blog-tls .* default doesn't have it\. There is one in kube-public[^]*logged/);
   await run.type(`kubectl ${createSecret}; sleep 10`);
   expect(await visit()).not.toMatch(/blog-tls/);
+});
+
+test('a denied command names the limit of the rule that nearly fits', async () => {
+  await run.type(
+    'kubectl create role one --verb=list --resource=secrets --resource-name=token',
+    'kubectl create rolebinding one --role=one --user=kim',
+  );
+  await run.cluster.type('kubectl get secrets --as=kim');
+  expect(why((await run.until(/^User kim/)).subject)).toMatch(/resourceNames that limit list on secrets to token/);
 });
 
 test('an API server that has lost its encryption key is blamed instead of the kubelets', async () => {

@@ -30,7 +30,8 @@ export function fileClues(facts: Facts, scene: FileScene): Clue[] {
   const { world, history } = facts;
   const { process, lines, exitedAt = Infinity } = scene;
   const log = lines.join('\n');
-  const failures = between(history.fileFailures, 0, world.now).filter(({ source, cause = '' }) => {
+  const failures = between(history.fileFailures, 0, world.now).filter(({ source, container, cause = '' }) => {
+    if (container !== undefined) return process.endsWith(`/${container}`);
     const action = source === process ? history.causes.get(cause)?.action : undefined;
     return source === process && !(action && isCommand(action));
   });
@@ -90,6 +91,8 @@ function failureText(scene: FileScene, failure: FileFailure): string {
     case 'read-only':
       if (mount === undefined) return `${place}, and readOnlyRootFilesystem is set. Only mounted volumes are writable.`;
       return `${place}, ${mount.readOnly ? 'with readOnly set' : 'and this kind of volume is read-only'}.`;
+    case 'not-executable':
+      return `${place}. ${executionText(mount, failure)}`;
     case 'denied':
     case 'not-owner':
       return `${place}. ${ownerText(failure)} ${remedyText(scene, mount, failure)}`.trim();
@@ -99,9 +102,22 @@ function failureText(scene: FileScene, failure: FileFailure): string {
 export const unmountedText = ({ path }: FileFailure): string =>
   `${path} exists on the machine, but no volumeMount makes it visible inside the container.`;
 
+function executionText(mount: Mount | undefined, failure: FileFailure): string {
+  const { mode = 0 } = failure.owner ?? {};
+  if ((mode & 0o111) !== 0) return `It isn't executable for this user. ${ownerText(failure)}`;
+  const { configMap, secret, projected, downwardAPI } = mount?.volume ?? {};
+  const source = configMap ?? secret ?? projected ?? downwardAPI;
+  const hasOwnMode = (configMap ?? secret)?.items?.some((item) => item.mode === mode) === true;
+  const field = hasOwnMode ? "its item's mode" : "the volume's defaultMode";
+  const remedy = source ? `Set ${field} to 0755, or pass the file to sh.` : 'It needs chmod +x.';
+  return `Its mode is ${modeText(mode)}, so it isn't executable. ${remedy}`;
+}
+
+const modeText = (mode: number): string => mode.toString(8).padStart(4, '0');
+
 function ownerText({ owner, user, problem }: FileFailure): string {
   const { uid = 0, gid = 0, mode = 0 } = owner ?? {};
-  const owned = `It is owned by user ${idText(uid)} and group ${idText(gid)} with mode ${mode.toString(8).padStart(4, '0')}`;
+  const owned = `It is owned by user ${idText(uid)} and group ${idText(gid)} with mode ${modeText(mode)}`;
   const lacks = user.uid === 0 ? ', without the capability to override that' : '';
   const deed = problem === 'not-owner' && user.uid !== 0 ? ", which can't change its owner or mode" : '';
   return `${owned}, and the process runs as user ${idText(user.uid)} and group ${idText(user.gid)}${lacks}${deed}.`;

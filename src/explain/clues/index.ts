@@ -10,7 +10,7 @@ import {
 } from '../../observe/diagnosis/failing-container.ts';
 import { logExcerptOf } from '../../observe/diagnosis/log-excerpt.ts';
 import { containerProblemOf, lastEndOf } from '../../observe/diagnosis/pod-report.ts';
-import { diagnosePod, type PodReason } from '../../observe/diagnosis/pod.ts';
+import { diagnosePod, processOfContainer, type PodReason } from '../../observe/diagnosis/pod.ts';
 import type { RequestDiagnosis } from '../../observe/diagnosis/request.ts';
 import { diagnoseService, type ServiceReason } from '../../observe/diagnosis/service.ts';
 import { lacksNetwork } from '../../observe/diagnosis/missing-part.ts';
@@ -43,8 +43,10 @@ import { quotedLog, type Clue } from './clue.ts';
 import { deletionClues } from './deletion.ts';
 import { hookClues } from './helm-hooks.ts';
 import { aliasClues } from './host-names.ts';
-import { hostPortClues, probeHostClues } from './ports.ts';
+import { hostPortClues, probeHostClues, takenPortClues } from './ports.ts';
 import { LOOKUP_RESULTS, whyLookupFailed } from './lookups.ts';
+import { referenceClues } from './references.ts';
+import { sharedSelectorClues } from './selectors.ts';
 import { serviceVariableClues } from './service-variables.ts';
 import { claimClues, storageClues } from './storage.ts';
 import { workloadClues } from './workload.ts';
@@ -134,6 +136,7 @@ function podClues(facts: Facts, pod: Partial<Pod>, callers: readonly Partial<Pod
   const clues = [
     ...(run ? containerClues(facts, pod, reason, run, healthySince, callers) : []),
     ...(waits ? storageClues(facts, pod, reason) : []),
+    ...referenceClues(facts, pod, reason),
     ...agentClues(facts, pod, reason, [...callers, pod]),
     ...(reason.kind === 'cannot-start' ? startClues(facts, pod, reason.container) : []),
     ...admissionClues(facts, pod, reason, run?.name),
@@ -166,8 +169,11 @@ function agentClues(facts: Facts, pod: Partial<Pod>, reason: PodReason, callers:
   return message.includes('csi') ? failingPodClues(facts, failingAgentOn(facts, host, 'storage'), callers) : [];
 }
 
-const startClues = (facts: Facts, pod: Partial<Pod>, status: ContainerStatus): Clue[] =>
-  fileClues(facts, { pod, name: status.name, process: '', lines: [lastEndOf(status)?.message ?? ''] });
+function startClues(facts: Facts, pod: Partial<Pod>, status: ContainerStatus): Clue[] {
+  const { containerID, message = '' } = lastEndOf(status) ?? {};
+  const process = processOfContainer(machineOfPod(facts.world, pod), containerID);
+  return fileClues(facts, { pod, name: status.name, process, lines: [message] });
+}
 
 function containerClues(
   facts: Facts,
@@ -182,13 +188,15 @@ function containerClues(
   const log = quotedLog(containerText(pod, run.name) + lifetime, lines);
   if (reason.kind === 'out-of-memory') return log;
   const calls = callClues(facts, pod, run, callers);
+  const probeOutput = ('message' in reason && reason.message) || '';
   // A probe that gets a 4xx response asks for the wrong thing, whatever else is failing.
-  const isWrongProbe = 'message' in reason && reason.message?.includes('statuscode: 4') === true;
+  const isWrongProbe = probeOutput.includes('statuscode: 4');
   return [
     ...log,
-    ...fileClues(facts, { pod, ...run, lines, exitedAt: run.hasEnded ? run.to : undefined }),
+    ...fileClues(facts, { pod, ...run, lines: [...lines, probeOutput], exitedAt: run.hasEnded ? run.to : undefined }),
     ...(isWrongProbe ? calls.map(({ says }) => ({ says })) : calls),
     ...aliasClues(facts, pod, run, lines.join('\n')),
+    ...takenPortClues(facts, pod, run),
     ...probeHostClues(pod, run.name, reason),
     ...apiErrorClues(facts, pod.metadata?.namespace ?? '', lines.join('\n')),
     ...serviceVariableClues(facts, pod, run, lines.join('\n'), healthySince),
@@ -221,6 +229,7 @@ function connectionClues(facts: Facts, trip: Trip, callers: readonly Partial<Pod
 
 /** Continues from a failed connection to the Pod or the component that let it down. */
 export function cluesBehind(facts: Facts, reason: ConnectionReason, callers: readonly Partial<Pod>[] = []): Clue[] {
+  if (reason.kind === 'refused') return sharedSelectorClues(facts, reason.pod, reason.service);
   if (reason.kind === 'stale-rules') return programClues(facts, reason.host, 'kube-proxy');
   if (reason.kind === 'lost' && reason.loss.why === 'route')
     return [...new Set(reason.loss.where)].flatMap((host) => networkClues(facts, host, callers));

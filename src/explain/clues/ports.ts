@@ -1,8 +1,10 @@
-// Ports on a Pod's node: who holds them, and the probes that go there.
+// Ports in a Pod and on its node: who holds them, and the probes that go there.
 import type { ContainerPort, Pod } from '../../api/types.gen.ts';
+import type { ContainerRun } from '../../observe/diagnosis/failing-container.ts';
 import type { PodReason } from '../../observe/diagnosis/pod.ts';
 import { machineOf } from '../../observe/model/node-names.ts';
 import { podsInApiOn } from '../../observe/model/pods.ts';
+import { between } from '../../observe/model/ring.ts';
 import { controllerOf, hasEnded } from '../../observe/notices/pods.ts';
 import { readAs } from '../../observe/store/stored.ts';
 import type { Facts } from '../questions/question.ts';
@@ -35,6 +37,24 @@ export function hostPortClues({ world, history }: Facts, pod: Partial<Pod>): Clu
     const place = `hostPort ${port.hostPort ?? 0} on ${other.spec?.nodeName ?? ''}`;
     return [{ says: `Its ${place} is held by Pod ${other.metadata?.name ?? ''}${sibling}.` }];
   });
+}
+
+/** Who had the port that a container couldn't listen on. */
+export function takenPortClues({ history }: Facts, { metadata }: Partial<Pod>, { process, to }: ContainerRun): Clue[] {
+  const taken = between(history.takenPorts, 0, to).findLast(({ source }) => source === process);
+  if (taken === undefined || taken.holder.id === process) return [];
+  const { program, partOf } = taken.holder;
+  const isSibling = partOf?.namespace === metadata?.namespace && partOf?.pod === metadata?.name;
+  if (isSibling)
+    return [
+      {
+        says: `Container ${partOf?.container ?? ''} was already listening on port ${taken.port}. A Pod's containers share one IP address, and containerPort doesn't change the port that a program uses.`,
+      },
+    ];
+  const holder = partOf === undefined ? program : `Pod ${partOf.pod}`;
+  return [
+    { says: `With hostNetwork it shares its node's ports, and ${holder} was already listening on port ${taken.port}.` },
+  ];
 }
 
 /** Where a failed probe connected, if that wasn't the Pod. */

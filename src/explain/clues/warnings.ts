@@ -30,7 +30,7 @@ export function warningClues(facts: Facts, { stored }: Subject, { bad, says, det
       const isOver = event.at < since || (reason === 'FailedScheduling' && (owner as Partial<Pod>).spec?.nodeName);
       if (isOver || REPEATS_STATUS.test(message) || isQuoted(message, answer)) return [];
       const who = owner === object ? 'It' : `Pod ${owner.metadata?.name ?? ''}`;
-      return { says: `${who} has a ${reason} Warning Event from ${instant(event.at)}:\n${message}` };
+      return { says: `${who} has a Warning Event from ${instant(event.at)}:\n${reason}: ${message}` };
     }),
   );
   return clues.slice(-MAX_WARNINGS);

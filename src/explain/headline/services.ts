@@ -1,10 +1,11 @@
+import { diagnoseIngressController } from '../../observe/diagnosis/ingress-controller.ts';
 import { diagnoseService, leadsNowhere } from '../../observe/diagnosis/service.ts';
-import { backendsOf, needsNoClass } from '../answers/ingress.ts';
+import { backendsOf, isUnserved } from '../answers/ingress.ts';
 import { ingressControllerHint, pendingAddressHint } from '../answers/local-cluster.ts';
 import { forLackOf } from '../answers/missing-part.ts';
 import { partState } from '../../observe/selectors/installed-parts.ts';
 import { originAt } from '../questions/steps.ts';
-import { lackOf, noMatchText } from '../answers/service.ts';
+import { noMatchText, outageText } from '../answers/service.ts';
 import { isAnswered } from '../../api/visitors.ts';
 import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
@@ -84,34 +85,39 @@ function ofService(moment: Moment, stored: StoredObject): Headline | undefined {
 
 const SERVED = 'Requests are succeeding.';
 
+const NONE_WATCHING = 'No controller is watching Ingresses, so its rules have no effect.';
+const NONE_ACCEPTS = 'No running controller has accepted it, so its rules have no effect.';
+
 function ofIngress(moment: Moment, stored: StoredObject): Headline | undefined {
   const { world } = moment;
-  const { spec, status: own } = readAs('ingresses', stored);
   const name = nameIn(stored.key);
   const subject = object(stored.key);
   const routes = backendsOf(moment, stored, '');
   if (routes.length === 0) return undefined;
-  if (!needsNoClass(world, stored) && !world.objects.has(`/registry/ingressclasses/${spec?.ingressClassName ?? ''}`)) {
-    const says = `Ingress ${name} has no ingress controller.`;
+  const controller = diagnoseIngressController(world, stored);
+  if (isUnserved(controller)) {
+    const hint = controller.state === 'missing' && !controller.hasClass ? ingressControllerHint(world) : undefined;
     return {
       topic: 'no-controller',
       rank: Rank.lasting,
       bad: true,
-      says,
-      more: sentences('Without one, its rules have no effect.', ingressControllerHint(world)),
+      says: `Ingress ${name} has no ingress controller.`,
+      more: sentences(controller.state === 'missing' ? NONE_WATCHING : NONE_ACCEPTS, hint),
       subject,
     };
   }
   const broken = routes.find(({ service }) => leadsNowhere(service));
-  const isAdmitted = (own?.loadBalancer?.ingress ?? []).length > 0 || recentVisits(moment).some(isAnswered);
-  if (broken === undefined && !isAdmitted) {
-    const says = `Ingress ${name} has no address yet.`;
+  const isAdmitted = controller.hasAddress || recentVisits(moment).some(isAnswered);
+  if (broken === undefined && (controller.state === 'pending' || !isAdmitted)) {
     return {
       topic: 'ingress-starts',
       rank: Rank.routine,
       bad: false,
-      says,
-      more: 'It is waiting for the ingress controller to publish one.',
+      says: `Ingress ${name} has no ${controller.hasAddress ? 'controller' : 'address'} yet.`,
+      more:
+        controller.state === 'pending'
+          ? 'No controller has accepted it so far.'
+          : "Its controller hasn't published one.",
       subject,
       waits: true,
     };
@@ -121,7 +127,7 @@ function ofIngress(moment: Moment, stored: StoredObject): Headline | undefined {
     return { topic: 'ingress', rank: Rank.routine, bad: false, says, more: visitsText(moment, SERVED), subject };
   }
   const { service } = broken;
-  const cause = `Service ${service.name} ${['no-match', 'none-ready'].includes(service.kind) ? 'has no Ready Pods' : lackOf(service)}`;
+  const cause = `Service ${service.name} ${outageText(service)}`;
   const status = recentVisits(moment).findLast(({ status = 0 }) => status >= 500)?.status;
   const does = status === undefined ? 'cannot serve' : `is returning ${status} for`;
   const says = `Ingress ${name} ${does} ${broken.where}: ${cause}.`;

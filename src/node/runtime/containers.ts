@@ -16,6 +16,7 @@ import {
   type JsonObject,
 } from '../../sim/env.ts';
 import { fileSize } from '../../sim/disk-space.ts';
+import { fileFailureNotes } from '../../unix/file-notes.ts';
 import { CriFailure, notFound } from './cri-error.ts';
 import { variablesOf } from './cdi.ts';
 import type { ContainerArgs } from './container/container.ts';
@@ -174,7 +175,8 @@ export class Containers {
     const podLimit = sandbox.config.memoryLimit;
     const tmpfsBytes = inheritedMemory(this.#env.disk, args.mounts, memoryLimit, podLimit);
     const problem =
-      initMemoryProblem((memoryLimit ?? Infinity) - tmpfsBytes) ?? startProblem(this.#env.disk, family, content, args);
+      initMemoryProblem((memoryLimit ?? Infinity) - tmpfsBytes) ??
+      startProblem(this.#env.disk, family, content, args, fileFailureNotes(this.#env, id));
     if (problem !== undefined) this.#failStart(record, problem);
     createMissingSources(this.#env.disk, args.mounts);
     const cgroup = groupOf(record.config, family, args);

@@ -4,7 +4,7 @@ import type { ImageContent } from '../../oci/catalogue.ts';
 import type { ImageFamily } from '../../oci/image.ts';
 import type { Disk } from '../../sim/env.ts';
 import { splitPath } from '../../unix/attributes.ts';
-import { FileSystem, resolvePath, type MountPoint } from '../../unix/file-system.ts';
+import { FileSystem, resolvePath, type FileSystemOptions, type MountPoint } from '../../unix/file-system.ts';
 import { lookUp, SEARCH_PATH } from '../../unix/task.ts';
 import { execError } from '../../unix/processes/task-server.ts';
 import { imageFiles, searchOf, type ContainerArgs } from './container/container.ts';
@@ -30,6 +30,7 @@ export function startProblem(
   { config }: Omit<ImageFamily, 'tags'>,
   content: ImageContent | undefined,
   args: ContainerArgs,
+  onFailure?: FileSystemOptions['onFailure'],
 ): string | undefined {
   const [word] = args.argv;
   if (word === undefined) return 'failed to create containerd container: no command specified';
@@ -49,7 +50,7 @@ export function startProblem(
       return initError(`error mounting "${mount.hostPath}" to rootfs at "${mount.containerPath}": ${problem}`);
   }
 
-  const fs = new FileSystem(disk, args.root, files, mounts);
+  const fs = new FileSystem(disk, args.root, files, mounts, { onFailure });
   if (hasFileOnPath(fs, args.cwd)) return initError(`mkdir ${args.cwd}: not a directory`);
   if (fs.kind(args.cwd) === undefined) {
     if (mountAbove(fs, args.cwd)?.readonly === true) return initError(`mkdir ${args.cwd}: read-only file system`);

@@ -1,5 +1,5 @@
 // The part of the history that explains failed commands and failed file operations.
-import type { FileNote } from '../../sim/failure-notes.ts';
+import type { FileNote, PortNote } from '../../sim/failure-notes.ts';
 import type { TraceEvent, TraceHead } from '../../sim/trace.ts';
 import type { CommandChains } from './command-chains.ts';
 import { createCommandFailures, foldCommandFailures, type CommandFailures } from './command-failures.ts';
@@ -13,6 +13,7 @@ export type FileFailure = FileNote & Pick<TraceHead, 'at' | 'source'> & { readon
 export interface FailureHistory {
   readonly commandFailures: CommandFailures;
   readonly fileFailures: Ring<FileFailure>;
+  readonly takenPorts: Ring<PortNote & Pick<TraceHead, 'at' | 'source'>>;
   readonly firewallEdits: Ring<FirewallEdit>;
   readonly networkEdits: Ring<NetworkEdit>;
 }
@@ -21,6 +22,7 @@ export function createFailureHistory(): FailureHistory {
   return {
     commandFailures: createCommandFailures(),
     fileFailures: createRing(2_000),
+    takenPorts: createRing(200),
     firewallEdits: createRing(200),
     networkEdits: createRing(200),
   };
@@ -30,6 +32,8 @@ export function keepFailures(history: FailureHistory, chains: CommandChains, wor
   foldCommandFailures(history.commandFailures, chains, world, event);
   if (event.kind === 'note' && event.note.type === 'file.failed')
     push(history.fileFailures, { ...event.note, at: event.at, source: event.source, cause: event.cause });
+  if (event.kind === 'note' && event.note.type === 'port.taken')
+    push(history.takenPorts, { ...event.note, at: event.at, source: event.source });
   if (event.kind !== 'tables' && event.kind !== 'routes' && event.kind !== 'note') return;
   const { at, cause = '' } = event;
   // A component that a command has restarted writes its rules under the same cause, after the line has ended.

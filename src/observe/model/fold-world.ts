@@ -1,3 +1,4 @@
+import { deepEqual } from '../../lib/json.ts';
 import { PREFIX } from '../store/stored.ts';
 import { foldStore, isClusterDeletion, revisionOf, type StoreNote } from '../store/store.ts';
 import type { LocalCluster } from '../../api/protocols/local-cluster.ts';
@@ -66,6 +67,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   'images.built': true,
   'node.name': true,
   servers: true,
+  ingresses: true,
   version: true,
   'api.encrypted': true,
   'helm.operation': true,
@@ -208,6 +210,7 @@ function processAfter(before: ProcessState | undefined, event: Of<'process'>): P
   return {
     ...kept,
     ...servers,
+    ...(before?.ingresses && { ingresses: before.ingresses }),
     ...version,
     ...(isolation && { isolation }),
     id,
@@ -232,6 +235,8 @@ function foldNote(world: World, at: number, source: string, note: TraceNote): Sl
       return updateProcess(world, source, { skipsElection: true });
     case 'servers':
       return updateProcess(world, source, { servers: note.addresses });
+    case 'ingresses':
+      return foldIngresses(world, source, note.names);
     case 'cache': {
       const { cached = [] } = world.processes.get(source) ?? {};
       if (note.by !== 'list' || cached.includes(note.prefix)) return undefined;
@@ -312,6 +317,11 @@ function updateProcess(world: World, id: string, reported: Partial<ProcessState>
   const process = world.processes.get(id);
   if (process) putProcess(world, { ...process, ...reported });
   return 'machines';
+}
+
+/** A controller repeats its list at every sync. */
+function foldIngresses(world: World, id: string, ingresses: readonly string[]): Slice | undefined {
+  return deepEqual(world.processes.get(id)?.ingresses, ingresses) ? undefined : updateProcess(world, id, { ingresses });
 }
 
 function forgetEntries(world: World): void {

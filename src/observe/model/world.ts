@@ -167,6 +167,8 @@ export interface ProcessState {
   readonly skipsElection?: true;
   /** The addresses of its API servers or, for an API server, its etcd members. */
   readonly servers?: readonly string[];
+  /** The Ingresses that an ingress controller serves, as `namespace/name`. */
+  readonly ingresses?: readonly string[];
   /** The key prefixes that an API server has loaded into its watch caches. */
   readonly cached?: readonly string[];
   readonly state: 'running' | 'paused' | 'exited';

@@ -28,9 +28,11 @@ export function bind(world: World, process: Process, effect: Extract<Effect, { k
   const { host } = process;
   const { id, address, credentials, certificates = {}, clientAuthorities, isProxy = false } = effect;
   const key = listenKey(host, process.ip, address);
+  const holder = host.listeners.get(key ?? '')?.process;
   if (key === undefined) {
     deliver(world, process, { kind: 'listen-error', listener: id, reason: 'cannot assign requested address' });
-  } else if (host.listeners.has(key)) {
+  } else if (holder !== undefined) {
+    if (!address.startsWith('unix:')) notePortTaken(world, process, splitAddress(key).port, holder);
     deliver(world, process, { kind: 'listen-error', listener: id, reason: 'address in use' });
   } else {
     const certificate = provenCertificate(world, process, credentials);
@@ -53,6 +55,10 @@ export function bind(world: World, process: Process, effect: Extract<Effect, { k
     if (host.podAddresses.has(process.ip))
       host.podPorts.set(process.ip, (host.podPorts.get(process.ip) ?? new Set<number>()).add(splitAddress(key).port));
   }
+}
+
+function notePortTaken(world: World, process: Process, port: number, { id, program, partOf }: Process): void {
+  world.trace.note(process.id, { type: 'port.taken', port, holder: { id, program, partOf } }, world.cause, world.now);
 }
 
 export function unbind(process: Process, id: number): void {

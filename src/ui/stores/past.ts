@@ -107,6 +107,7 @@ export function historyAt(history: History, at: Micros): History {
     faultHits: cut(history.faultHits, at),
     lookups: cut(history.lookups, at),
     fileFailures: cut(history.fileFailures, at),
+    takenPorts: cut(history.takenPorts, at),
     firewallEdits: cut(history.firewallEdits, at),
     networkEdits: cut(history.networkEdits, at),
     requests: cut(history.requests, at),

@@ -17,6 +17,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { certificatesOf, watchCluster, type Cluster } from '../ingress/cluster.ts';
 import { rulesOf, type Rule } from '../ingress/rules.ts';
+import { noteServed } from '../ingress/served.ts';
 import { publish } from '../ingress/status.ts';
 import { componentEnv, flag, serveBeside, serveUntilStopped, untilSignalled } from '../../common/server.ts';
 import type { Listener, Resources, Route, VirtualHost } from './configuration.ts';
@@ -219,6 +220,7 @@ const serve: Command = async (task) => {
       client,
       (cluster) => {
         const own = cluster.ingresses.filter((ingress) => isOwn(ingress, wanted));
+        noteServed(env, own);
         env.spawn(() => publish(client, cluster.service(service)?.status?.loadBalancer?.ingress ?? [], own));
         const next = JSON.stringify(resourcesOf(cluster, own, ports));
         if (next === text) return;

@@ -12,6 +12,7 @@ import { ask } from '../../common/client.ts';
 import { certificatesOf, watchCluster, type Cluster } from '../ingress/cluster.ts';
 import { openPorts } from '../ingress/ports.ts';
 import { matchesHost, matchesPath, rulesOf, Turns, type Rule } from '../ingress/rules.ts';
+import { noteServed } from '../ingress/served.ts';
 import { publish } from '../ingress/status.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';
 import { componentEnv, flag, serveBeside, untilSignalled } from '../../common/server.ts';
@@ -172,6 +173,7 @@ const controller =
         const own = cluster.ingresses.filter((ingress) => product.isOwn(task, cluster, ingress));
         proxy.rules = rulesOf(cluster, own);
         present(certificatesOf(own, cluster));
+        noteServed(env, own);
         env.spawn(() => publish(client, published, own));
       }),
     );

@@ -17,6 +17,7 @@ import type { Command, Task } from '../../../unix/task.ts';
 import { safely } from '../ingress/ports.ts';
 import { SHELL_COMMANDS } from '../../linux/busybox.ts';
 import { componentEnv, execInPlace, flag } from '../../common/server.ts';
+import { noteServed } from '../ingress/served.ts';
 import { serveAdmission } from './admission.ts';
 import { denialOf, ignoredAnnotations, riskOf, type Source } from './annotations.ts';
 import { credentialsOf, fakeCertificate } from './certificate.ts';
@@ -190,6 +191,7 @@ function watch(
     waiting = false;
     lastSync = env.uptime();
     const found = source();
+    noteServed(env, found.ingresses);
     const configuration: Configuration = {
       servers: serversOf(found),
       settings: { ...DEFAULTS, ...found.settings },

@@ -10,6 +10,7 @@ import { BUSYBOX_COMMANDS } from '../../linux/busybox.ts';
 import { ask } from '../../common/client.ts';
 import { certificatesOf, watchCluster, type Cluster } from '../ingress/cluster.ts';
 import { rulesOf, type Rule } from '../ingress/rules.ts';
+import { noteServed } from '../ingress/served.ts';
 import { publish } from '../ingress/status.ts';
 import { componentEnv, flag, serveBeside, untilSignalled } from '../../common/server.ts';
 import type { Configuration, Service } from './configuration.ts';
@@ -120,6 +121,7 @@ const controller: Command = async (task) => {
       }
       if (text !== wanted) hashes.clear();
       [admins, wanted] = [adminsOf(task, cluster), text];
+      noteServed(env, own);
       env.spawn(() => publish(client, option(task, 'publish-service'), own));
     }),
   );

@@ -12,6 +12,7 @@ import { html } from '../../apps/service.ts';
 import { certificatesOf, watchCluster, type Certificates, type Cluster } from '../ingress/cluster.ts';
 import { openPorts, safely } from '../ingress/ports.ts';
 import { Turns } from '../ingress/rules.ts';
+import { noteServed } from '../ingress/served.ts';
 import { publish } from '../ingress/status.ts';
 import { fakeCertificate } from '../ingress-nginx/certificate.ts';
 import { componentEnv, entrypoint, untilSignalled } from '../../common/server.ts';
@@ -216,6 +217,7 @@ async function watch(
     const routing = routingOf(cluster);
     const own = cluster.ingresses.filter((each) => isOwn(each, cluster));
     const certificates = certificatesOf(own, objects);
+    noteServed(env, own);
     env.spawn(() => publish(client, addressesOf(settings, objects), own));
     const text = JSON.stringify([
       routing.routers,
