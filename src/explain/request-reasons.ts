@@ -150,6 +150,10 @@ export function connectionTexts(world: World, trip: Trip, reason: ConnectionReas
         `Service ${reason.service.name} uses the Local traffic policy, and none of its Pods is on ${reason.host}.`,
       ];
     case 'no-port':
+      if (reason.protocol !== undefined)
+        return [
+          `Port ${partsOfAddress(address).port} of Service ${reason.service.name} is ${reason.protocol}, so no rule forwards TCP connections.`,
+        ];
       return [`Service ${reason.service.name} ${lackOf(reason.service)}, so no rule forwards the request to a Pod.`];
     case 'withdrawn':
       return [`${address} no longer belongs to Service ${nameIn(reason.write.key)}, so no Pod gets its traffic.`];

@@ -51,7 +51,7 @@ export function answerOfService(world: World, history: History, stored: StoredOb
   if (reason.kind === 'no-match') {
     const evidence = reason.owedBy
       ? reasonsOfPods(world, history, reason.owedBy.key, epoch)
-      : otherValues(service, podsIn(world, namespace));
+      : [...otherValues(service, podsIn(world, namespace)), ...otherNamespaces(world, service)];
     return { bad: true, says: `Requests fail: ${noMatchText(reason)}.`, details: [...evidence, ...details] };
   }
   return {
@@ -114,6 +114,17 @@ function otherValues({ spec }: Partial<Service>, pods: readonly Partial<Pod>[]):
     ),
   );
   return labels.length === 0 ? [] : [`Pods in its namespace are labelled ${listed([...new Set(labels)])}.`];
+}
+
+function otherNamespaces(world: World, { metadata, spec }: Partial<Service>): string[] {
+  const pods = [...world.pods.values()].map((stored) => readAs('pods', stored));
+  const matching = pods.filter((pod) => includesLabels(spec?.selector ?? {}, pod.metadata?.labels));
+  const namespaces = [...new Set(matching.map((pod) => pod.metadata?.namespace ?? ''))];
+  const own = metadata?.namespace ?? '';
+  if (namespaces.length === 0 || namespaces.includes(own)) return [];
+  return [
+    `Pods in ${listed(namespaces)} have these labels, but a Service only selects Pods in its own namespace, ${own}.`,
+  ];
 }
 
 function deadAmong(world: World, ready: readonly ReadyEndpoint[]): { says: string; why: string } | undefined {

@@ -135,6 +135,28 @@ test('a failed request leads to a selector that is too wide, and to a volume wit
   await run.type('kubectl delete pod/site pod/cache service/front');
 });
 
+test('an object that can never work is not said to be waiting or well', async () => {
+  await run.type('sleep 10');
+  await run.apply(workload('DaemonSet', 'agent', podSpec({}, { nodeSelector: { disk: 'ssd' } })));
+  await run.until(/^No node is eligible for DaemonSet agent\./);
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'sitte' };
+  const autoscaler = v1('HorizontalPodAutoscaler', 'site', { maxReplicas: 3, scaleTargetRef });
+  await run.apply({ ...autoscaler, apiVersion: 'autoscaling/v2' });
+  await run.until(/^Autoscaler site can't read its target, Deployment sitte\./);
+  await run.type('kubectl delete daemonset/agent hpa/site');
+  const ports = [{ port: 80, nodePort: 30400, protocol: 'UDP' }];
+  await run.apply(
+    v1('Service', 'udp', { type: 'NodePort', selector: { app: 'udp' }, ports }),
+    app('udp', {}),
+    service('dns', { 'k8s-app': 'kube-dns' }),
+  );
+  expect(whyOf('services/specs/default/dns')).toMatch(/Pods in kube-system have these labels/);
+  await run.type('kubectl delete service dns; sleep 8');
+  await run.cluster.type('curl http://10.0.0.21:30400/');
+  expect(why((await run.until(/connect/)).subject)).toMatch(/Port 30400 of Service udp is UDP/);
+  await run.type('kubectl delete deployment,service udp');
+});
+
 test("without a clue, Why? shows the object's own Warning Events", async () => {
   await run.apply(app('quiet', busybox('false')));
   await run.type('kubectl create configmap watched; sleep 20');

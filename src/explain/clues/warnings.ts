@@ -1,5 +1,6 @@
 // The Warning Events that kubectl describe would show, for when no clue explains an object's state.
 import type { KubeObject, Pod } from '../../api/types.gen.ts';
+import type { StoredObject, World } from '../../observe/model/world.ts';
 import { instant } from '../../observe/selectors/time-text.ts';
 import { warningsAbout } from '../../observe/selectors/warnings.ts';
 import { objectOf, readAs } from '../../observe/store/stored.ts';
@@ -25,7 +26,7 @@ export function warningClues(facts: Facts, { stored }: Subject, { bad, says, det
   const owners = pod && pod.metadata?.uid !== object.metadata?.uid ? [object, pod] : [object];
   const answer = [says, ...details].join('\n');
   const clues = owners.flatMap((owner: Partial<KubeObject>) =>
-    warningsAbout(facts.world, owner).flatMap((event) => {
+    currentWarnings(facts.world, owner).flatMap((event) => {
       const { reason = '', message = '' } = readAs('events', event);
       const isOver = event.at < since || (reason === 'FailedScheduling' && (owner as Partial<Pod>).spec?.nodeName);
       if (isOver || REPEATS_STATUS.test(message) || isQuoted(message, answer)) return [];
@@ -36,5 +37,18 @@ export function warningClues(facts: Facts, { stored }: Subject, { bad, says, det
   return clues.slice(-MAX_WARNINGS);
 }
 
+/** A later Event with the same reason supersedes an earlier one. */
+function currentWarnings(world: World, owner: Partial<KubeObject>): StoredObject[] {
+  const reasonOf = (event: StoredObject) => readAs('events', event).reason;
+  const events = warningsAbout(world, owner);
+  return events.filter((event) => event === events.findLast((other) => reasonOf(other) === reasonOf(event)));
+}
+
 /** An Event often puts a few words before the error that the status has too. */
-const isQuoted = (message: string, answer: string): boolean => answer.includes(message.trim().slice(-QUOTED_END));
+const isQuoted = (message: string, answer: string): boolean =>
+  answer.includes(
+    message
+      .trim()
+      .replace(/^Error: /, '')
+      .slice(-QUOTED_END),
+  );

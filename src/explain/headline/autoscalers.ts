@@ -2,7 +2,7 @@ import { conditionOf } from '../../api/conditions.ts';
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.gen.ts';
 import { applicationOf } from '../../observe/notices/pods.ts';
 import { MINUTE } from '../../sim/env.ts';
-import { list, PREFIX, readAs } from '../../observe/store/stored.ts';
+import { list, nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { object, Rank, sentences, type Headline, type Moment, type HeadlineRule } from './headline.ts';
@@ -16,6 +16,13 @@ export const autoscalers: HeadlineRule = ({ world, history }) =>
     const base = { rank: Rank.routine, bad: false, subject: object(stored.key) };
     const active = conditionOf(status?.conditions, 'ScalingActive');
     const use = usageText(autoscaler);
+    const able = conditionOf(status?.conditions, 'AbleToScale');
+    if (able?.reason === 'FailedGetScale') {
+      const says = `Autoscaler ${nameIn(stored.key)} can't read its target, ${spec?.scaleTargetRef.kind ?? ''} ${name}.`;
+      return { ...base, topic: 'no-target', rank: Rank.lasting, bad: true, says };
+    }
+    if (active?.reason === 'ScalingDisabled')
+      return { ...base, topic: 'no-replicas', says: `The autoscaler is inactive while ${name} has 0 replicas.` };
     if (active?.status !== 'True') {
       const lacksRequest = active?.message?.includes('missing request') === true;
       const says = `The autoscaler for ${name} has no metrics${lacksRequest ? '' : ' yet'}.`;
@@ -31,7 +38,7 @@ export const autoscalers: HeadlineRule = ({ world, history }) =>
         : { ...base, topic: 'no-metrics', says, waits: true };
     }
     const pods = counted(status?.desiredReplicas ?? 0, 'replica');
-    if (conditionOf(status?.conditions, 'AbleToScale')?.reason === 'ScaleDownStabilized') {
+    if (able?.reason === 'ScaleDownStabilized') {
       const seconds = spec?.behavior?.scaleDown?.stabilizationWindowSeconds ?? 300;
       const more = sentences(use, `It will scale down once usage has stayed low for ${seconds} s.`);
       return {

@@ -1,12 +1,12 @@
-import { hostOf, type FaultState } from '../../observe/model/world.ts';
+import { hostOf, type FaultState, type StoredObject } from '../../observe/model/world.ts';
 import { isInOtherCluster } from '../../observe/store/store.ts';
-import { PREFIX } from '../../observe/store/stored.ts';
+import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
-import { capital, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
+import { capital, object, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
 import { visitsText } from './visits.ts';
 
 const isOnPods = ({ scope, fault }: FaultState): boolean => scope !== undefined || fault === 'monkey';
@@ -51,7 +51,16 @@ export function calm(moment: Moment): Headline {
     stopping > 0 && `${counted(stopping, 'Pod')} ${stopping === 1 ? 'is' : 'are'} terminating.`,
     visitsText(moment, 'Requests are succeeding.'),
   );
-  return { topic: 'calm', rank: Rank.calm, bad: false, says: 'All is well.', more };
+  const idle = storedUnder(world, PREFIX.daemonsets).find(fitsNoNode);
+  const base = { topic: 'calm', rank: Rank.calm, bad: false, more };
+  if (idle === undefined) return { ...base, says: 'All is well.' };
+  return { ...base, says: `No node is eligible for DaemonSet ${nameIn(idle.key)}.`, subject: object(idle.key) };
+}
+
+function fitsNoNode(stored: StoredObject): boolean {
+  const { metadata, status } = readAs('daemonsets', stored);
+  const isCurrent = status?.observedGeneration === metadata?.generation;
+  return !isSystem(metadata?.namespace ?? '') && isCurrent && status?.desiredNumberScheduled === 0;
 }
 
 /** `kubeadm init` has run on more than one machine. */

@@ -16,7 +16,8 @@ export type ConnectionReason =
   | { readonly kind: 'dead-machine'; readonly host: string; readonly service: ServiceReason | undefined }
   | { readonly kind: 'lost'; readonly loss: Loss }
   | { readonly kind: 'no-endpoints' | 'no-local-endpoints'; readonly host: string; readonly service: ServiceReason }
-  | { readonly kind: 'no-port'; readonly service: ServiceReason }
+  /** `protocol`: the Service has the port, but only for this protocol instead of TCP. */
+  | { readonly kind: 'no-port'; readonly service: ServiceReason; readonly protocol?: string }
   /** This write took the dialled address from a Service. */
   | { readonly kind: 'withdrawn'; readonly write: Revision }
   /** The rules of `host` lag behind the API. They lead to `pod`, which is no endpoint any more, or they lead nowhere. */
@@ -147,18 +148,23 @@ function diagnoseUnrouted(run: Observed, { dialled, at, path, failed }: Trip): C
   const isShared = run.world.localCluster?.nodes.some((node) => [node.ip, '127.0.0.1'].includes(ip)) === true;
   const hasIp = ({ spec, status }: Partial<Service>): boolean =>
     spec?.clusterIP === ip || (!isShared && (status?.loadBalancer?.ingress ?? []).some((one) => one.ip === ip));
+  const protocolsOf = (one: Partial<Service>): string[] =>
+    (one.spec?.ports ?? [])
+      .filter((own) => (hasIp(one) ? own.port === port : failed === 'refused' && own.nodePort === port))
+      .map(({ protocol = 'TCP' }) => protocol);
   const offers = (one: Partial<Service> = {}): boolean =>
-    one.metadata?.deletionTimestamp === undefined &&
-    (one.spec?.ports ?? []).some((own) =>
-      hasIp(one) ? own.port === port : failed === 'refused' && own.nodePort === port,
-    );
+    one.metadata?.deletionTimestamp === undefined && protocolsOf(one).length > 0;
   const services = objectsAt(run, 'services', '', at);
-  const owner = services.find(offers) ?? services.find(hasIp);
+  const isTcp = (one: Partial<Service>): boolean => protocolsOf(one).includes('TCP');
+  const offering = services.filter(offers);
+  const owner = offering.find(isTcp) ?? offering[0] ?? services.find(hasIp);
   const { namespace = '', name = '' } = owner?.metadata ?? {};
   if (owner !== undefined && offers(owner)) {
+    const service = diagnoseService(run, { namespace, name }, at);
+    if (!isTcp(owner)) return { kind: 'no-port', service, protocol: protocolsOf(owner).join(' and ') };
     const host = hasIp(owner) ? owner.spec?.clusterIP === ip && path[0] : path.at(-1);
     const isNode = host && run.world.objects.has(nodeKeyOf(run.world, host));
-    return isNode ? { kind: 'stale-rules', host, service: diagnoseService(run, { namespace, name }, at) } : undefined;
+    return isNode ? { kind: 'stale-rules', host, service } : undefined;
   }
   const write = [...run.history.byKey.keys()]
     .flatMap((key) => (key.startsWith(PREFIX.services) ? versionsOf(run, 'services', key, at) : []))
