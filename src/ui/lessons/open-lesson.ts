@@ -13,6 +13,7 @@ import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
+import { openPanel } from '../widgets/panes/frame-store.ts';
 import { BUILDER, fragmentOf, sourceOf, type Source } from './address.ts';
 import { entryNamed, presentName, SURPRISE, surpriseOf, surpriseSeed } from './catalogue.ts';
 import { readDraft } from './draft.ts';
@@ -45,7 +46,7 @@ export async function openLesson(page: Page, source: Source, seed?: number, resu
   const placement = run?.options.fixed === true ? run.options.placement : undefined;
   try {
     const opening = await load(source, { placement, ...(seed === undefined ? {} : { seed }) });
-    if (isOpen(opening)) return run?.view.getState().set({ dialog: undefined, toast: undefined });
+    if (isOpen(opening)) return returnToLesson();
     const kept = await storedLesson(opening);
     play(page, opening, kept && resumes(kept) ? kept : undefined);
     const words = [fragmentOf(source), seed !== undefined && `seed=${seed}`, placement && `placement=${placement}`];
@@ -80,6 +81,12 @@ function isOpen(opening: Opening): boolean {
   const isSame =
     opening.name === undefined ? opening.text === player.opening.text : opening.name === player.opening.name;
   return isSame && opening.seed === player.opening.seed && player.state.getState().phase === 'steps';
+}
+
+function returnToLesson(): void {
+  // A dialog that closes before it is removed gives the focus back to its opener.
+  document.querySelector<HTMLDialogElement>('dialog[open]')?.close();
+  openPanel('lesson', true);
 }
 
 function isInProgress({ opening, place }: KeptLesson): boolean {
