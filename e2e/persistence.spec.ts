@@ -37,7 +37,7 @@ test('the page asks for persistent storage with the first work, and tells a refu
   expect(await requests()).toBe(0);
   await run(cluster, 'echo my-work');
   await cardOf(page).getByRole('button', { name: 'Saved runs' }).click();
-  await expect(page.getByRole('dialog')).toContainText('It may delete them.');
+  await expect(page.getByRole('dialog')).toContainText('It may still delete them.');
   expect(await downloaded(page, 'Download the run')).toContain('echo my-work');
 
   await page.goto('about:blank');

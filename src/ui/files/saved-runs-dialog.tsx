@@ -36,7 +36,7 @@ export function SavedRunsDialog(): ReactNode {
     <Modal title="Saved runs">
       <p>
         This browser keeps your last {RECENT_RUNS} runs, and all older ones that hold your files, edits, branches or a
-        title. {isAtRisk && <span> It may delete them. {DELETION} Download any runs you need.</span>}
+        title. {isAtRisk && <span> It may still delete them. {DELETION} Download any runs you need.</span>}
       </p>
       {runs?.length === 0 && <p>There are no saved runs.</p>}
       <ul className={css.list}>
