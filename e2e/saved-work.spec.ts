@@ -2,6 +2,8 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { lessonHash } from '../src/course/homework/hand-in.ts';
+import { must } from '../src/lib/assert.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
 import { BARE, booted, choose, openCluster, pasteLine, run, SMALL } from './cluster-page.ts';
 import { press } from './exam-page.ts';
@@ -145,6 +147,7 @@ test("a lesson's row returns to the lesson in progress, even after another lesso
     for (const name of [...detour, 'tour']) await openRow(name);
     await expect(lesson.panel).toHaveAttribute('data-step', '2');
     expect((await recordingOf(page)).epoch).toBe(epoch);
+    await expect(page.locator('body :focus')).toHaveCount(1);
   }
 });
 
@@ -221,19 +224,67 @@ test("an example shows each command once, and a replay doesn't show one that it 
   await expect(page.locator('.xterm-rows:visible')).not.toContainText('too-early');
 });
 
+const STORED_BY_0_11: Record<string, string> = JSON.parse(
+  readFileSync('src/verification/recordings/0.11.0/local-storage.json', 'utf8'),
+);
+
+test("another lesson and another draft don't overwrite those of 0.11.0 @sweep", async ({ page }) => {
+  await page.goto('./icon.svg');
+  await page.evaluate((items) => void Object.assign(localStorage, items), STORED_BY_0_11);
+  const lesson = new LessonPage(page);
+  await page.goto(`./#${fragmentOf({ text: LESSON })}&placement=in-thread`);
+  await lesson.ready();
+  await press(page, 'Course');
+  await press(page, 'Edit your lesson');
+  await press(page, 'Copy the open lesson');
+  await page.getByText('Earlier drafts (1)').click();
+  await press(page, 'Open My lesson');
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('kubarium.lesson-draft')))
+    .toBe(STORED_BY_0_11['kubarium.lesson-draft']);
+  await press(page.getByRole('dialog'), 'Close');
+  await press(page, 'Course');
+  await page.locator('[data-lesson="tour"]').click();
+  await expect(lesson.panel).toHaveAttribute('data-step', '2');
+  await lesson.ready();
+  await lesson.type('clear; tr a-z A-Z < mine.txt');
+  await expect(lesson.terminal).toContainText('MINE');
+});
+
+test('a place in the first version of the lessons database opens @sweep', async ({ page }) => {
+  const place = must(STORED_BY_0_11['kubarium.lesson-place-1']);
+  await page.goto('./icon.svg');
+  await page.evaluate(
+    async ({ key, value }) => {
+      const opening = indexedDB.open('kubarium-lessons', 1);
+      opening.onupgradeneeded = () => opening.result.createObjectStore('places').put(value, key);
+      await new Promise((resolve) => (opening.onsuccess = resolve));
+    },
+    { key: [1, lessonHash(JSON.parse(place).text)], value: { savedAt: 1, place } },
+  );
+  const lesson = new LessonPage(page);
+  await lesson.open('tour');
+  await expect(lesson.panel).toHaveAttribute('data-step', '2');
+});
+
 test('a stored grading of the first version opens, until the teacher clears it @sweep', async ({ page }) => {
   await page.goto(`./${BARE}`);
   const handIn = readFileSync('src/course/homework/fixtures/hand-in-exam.json', 'utf8');
-  await page.evaluate(async (text) => {
-    const opening = indexedDB.open('kubarium-grading', 1);
-    opening.onupgradeneeded = () => {
-      const files = opening.result.createObjectStore('files', { autoIncrement: true });
-      files.put({ name: 'exam.json', bytes: new TextEncoder().encode(text) });
-      opening.result.createObjectStore('grades');
-      opening.result.createObjectStore('choices').put({ acceptsProvisional: true, gradebooks: [] }, 'choices');
-    };
-    await new Promise((resolve) => (opening.onsuccess = resolve));
-  }, handIn);
+  const grades: object = JSON.parse(readFileSync('src/ui/homework/fixtures/grades-1.json', 'utf8'));
+  await page.evaluate(
+    async (stored) => {
+      const opening = indexedDB.open('kubarium-grading', 1);
+      opening.onupgradeneeded = () => {
+        const files = opening.result.createObjectStore('files', { autoIncrement: true });
+        files.put({ name: 'exam.json', bytes: new TextEncoder().encode(stored.handIn) });
+        const results = opening.result.createObjectStore('grades');
+        for (const [task, grade] of Object.entries(stored.grades)) results.put(grade, task);
+        opening.result.createObjectStore('choices').put({ acceptsProvisional: true, gradebooks: [] }, 'choices');
+      };
+      await new Promise((resolve) => (opening.onsuccess = resolve));
+    },
+    { handIn, grades },
+  );
   const openGrades = async (): Promise<void> => {
     await press(page, 'Course');
     await press(page, 'Grade homework');

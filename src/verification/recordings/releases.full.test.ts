@@ -329,6 +329,18 @@ it('a link to a run on Kubernetes 1.36 replays commands that would fail on 1.35'
   await expectSameStory(recording);
 });
 
+it('a Try it branch in kubarium/3 keeps its change, in a file, a link and an autosave', async () => {
+  const { textOf, linkIn } = filesOf('.');
+  const file = parseRecording(textOf('format-3-branches.json'));
+  const link = recordingInLink(linkIn('format-3-link.txt'));
+  const autosave = parseSavedRun(JSON.parse(textOf('format-3-autosave.json')));
+  const expected = { format: 'kubarium/3', title: 'Try it', inputs: file.inputs };
+  expect([file, link, autosave?.recording]).toMatchObject([expected, expected, expected]);
+  expect(file.otherBranches).toMatchObject([{ format: 'kubarium/2' }]);
+  expect(exitCodesOf(file)).toEqual([0, 0]);
+  await expectSameStory(file);
+});
+
 describe('0.11.0', () => {
   const { pathOf, textOf, linkIn } = filesOf('0.11.0');
 
@@ -344,6 +356,7 @@ describe('0.11.0', () => {
     const autosave = parseSavedRun(JSON.parse(textOf('try-it-autosave.json')));
     expect([link, autosave?.recording]).toMatchObject([{ inputs: file.inputs }, { inputs: file.inputs }]);
     expect(branchesOf(file).branches).toHaveLength(2);
+    expect(file.format, 'so that older releases refuse it once it is saved again').toBe('kubarium/3');
     // Without the change, the Pod never starts.
     expect(file.story?.commands.at(-1)).toMatchObject({ line: expect.stringMatching(/^kubectl wait/), status: 0 });
     await expectSameStory(file);
