@@ -53,7 +53,10 @@ export function causesOfRequest(facts: Facts, diagnosis: RequestDiagnosis): Step
     case 'machine-kill':
       return causesOfMachineKill(facts, reason);
     case 'late':
-      return stepsFor(facts.history, strongestFault(facts, 'latency', reason.packet.path, reason.packet.at));
+      return stepsFor(
+        facts.history,
+        strongestFault(facts, 'latency', reason.packet.path, reason.packet.at, reason.delay / MAX_CROSSINGS),
+      );
     case 'gateway':
       return causesOfRouting(facts, reason.routing, reason.service);
     case 'ingress-backend':
@@ -96,13 +99,17 @@ function causesOfLookup(facts: Facts, { asker, name, packet, outage }: FailedLoo
   return orElse(causesOfService(facts, service), () => changedWord(facts, pod, at, name, 'added'));
 }
 
+/** A call crosses one link about this often at most, with its handshakes and a proxy on the way. */
+const MAX_CROSSINGS = 16;
+
 function causesOfDelay(facts: Facts, delay: Delay): Step[] {
   if (delay.kind === 'overload') return causesOfOverload(facts, delay.overload);
   if (delay.kind === 'no-name') return causesOfLookup(facts, delay);
   if (delay.kind === 'failed-attempt') return causesOfConnection(facts, delay.trip, delay.failure);
-  const { server, path, from, to } = delay.split;
+  const { server, path, from, to, parts } = delay.split;
   if (delay.kind === 'network') {
-    const latency = (at: Micros) => strongestFault(facts, 'latency', [...path, ...path.toReversed().slice(1)], at);
+    const latency = (at: Micros) =>
+      strongestFault(facts, 'latency', [...path, ...path.toReversed().slice(1)], at, parts.network / MAX_CROSSINGS);
     return delay.loss ? causesOfLoss(facts, delay.loss) : stepsFor(facts.history, latency(from) ?? latency(to));
   }
   const pod = podAt(facts, podOfProcess(facts.world, server), from);
