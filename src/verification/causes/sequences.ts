@@ -124,7 +124,9 @@ const isHarmed = (visit: VisitRecord): boolean => resultOf(visit) !== 'served';
 /** The status line and its Why?, if they name a fault in connection with requests. */
 function claimsOfStatusLine(moment: Moment): Claim[] {
   const headline = headlineOf(moment);
-  const { subject } = headline;
+  const { subject, topic } = headline;
+  // It reports a Pod's own connections, which fail before the visitors' requests behind them time out.
+  if (topic === 'connections-fail') return [];
   const text = sentences(headline.says, restOf(headline, moment.now), causeOf(headline));
   const recent = recentVisits(moment).filter(isHarmed);
   const isAboutRequest = subject?.kind === 'request';
