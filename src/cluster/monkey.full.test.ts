@@ -117,6 +117,11 @@ test('its summary blames only the faults that visitors noticed', async () => {
   await monkey('deploy/web only partition every 5s for 15s', 26);
   expect(summary().rounds.map(({ verdict }) => verdict)).toEqual(['noticed', 'noticed', 'noticed']);
 
+  await run.type('visit http://10.0.0.21:30080/missing every 1s');
+  await verdicts('deploy/idle only partition');
+  expect(summary().rounds[0]?.evidence).toMatch(/^9 of 54 requests got 404, but no record/);
+  await run.type('visit stop http://10.0.0.21:30080/missing');
+
   await run.type('kubectl scale deploy/web --replicas=0', 'sleep 5');
   expect(await verdicts('deploy/idle only partition')).toEqual(['unclear']);
   expect(summary().rounds[0]?.evidence).toMatch(/failed, but because of kubectl scale deploy\/web --replicas=0/);

@@ -7,6 +7,7 @@ import { SECOND } from '../../sim/env.ts';
 import { outcomeOfFaults } from '../faults/outcome.ts';
 import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
 import { asked, podsOfApp } from '../questions/asked.testing.ts';
+import { attributeAll } from './attribution.ts';
 import { suspectsText } from './suspects.ts';
 
 const SITE = 'http://10.0.0.21:30080/';
@@ -88,29 +89,59 @@ it('stops saying that requests are failing as soon as their fault is healed', as
   }
 });
 
+it('stops reporting a Pod’s failed connections when their fault is healed', async () => {
+  await fault('partition svc/site', 1);
+  await run.type(
+    "kubectl run caller --image=busybox -- sh -c 'wget -T 1 site; wget -T 1 site; sleep 600'",
+    'kubectl wait pod caller --for=condition=Ready; sleep 4',
+  );
+  expect(run.text).toContain('Pod caller failed to connect');
+  await fault('heal all', 0.01);
+  expect(await readings(20)).not.toContain('failed to connect');
+  await run.type('kubectl delete pod caller --now');
+});
+
+it('traces a few samples of heavy traffic, and never goes back to a request', async () => {
+  const samplesUntil = (end: number) => {
+    const failed = run.model.history.answers.items.filter(({ at, status }) => at <= end && status === 502);
+    return [...attributeAll({ ...run.model, epoch: DEFAULT_EPOCH }, failed, 10).values()].map(({ visit }) => visit.at);
+  };
+  await run.type(`visit ${SITE} every 50ms`);
+  await fault('http-error 502 100% svc/site', 6);
+  const early = samplesUntil(run.cluster.now - 4 * SECOND);
+  expect(early.length).toBeGreaterThan(30);
+  expect(new Set(early).size).toBeLessThanOrEqual(10);
+  expect(samplesUntil(run.cluster.now).slice(0, early.length)).toEqual(early);
+});
+
 it('tells the failures of two faults apart', async () => {
   await run.type(`visit ${SITE} every 500ms timeout 1s`);
   await fault(`http-error 500 100% pod/${podOn('worker-1').metadata?.name}`, 1);
   await fault('partition worker-1 | worker-2', 13);
-  const recent = run.model.history.answers.items.slice(-20);
+  const recent = run.model.history.answers.items.filter(({ at }) => at > run.cluster.now - 10 * SECOND);
   const errors = recent.filter(({ status }) => status === 500).length;
-  const others = run.headline.origin?.command.startsWith('http-error') ? 20 - errors : errors;
-  expect(run.text).toContain(`The last 20 requests failed, ${others} of them for another reason.`);
+  const others = run.headline.origin?.command.startsWith('http-error') ? recent.length - errors : errors;
+  expect(run.text).toContain(`The last ${recent.length} requests failed, ${others} of them for another reason.`);
 });
 
 it('explains the opening with the fault that harmed the requests, not with an earlier one', async () => {
-  const outcome = () => must(outcomeOfFaults({ ...run.model, now: run.cluster.now, epoch: DEFAULT_EPOCH, fresh: 0 }));
+  const outcome = (history = run.model.history) =>
+    outcomeOfFaults({ ...run.model, history, now: run.cluster.now, epoch: DEFAULT_EPOCH, fresh: 0 });
   run.model.history.faults.items.length = 0;
   await run.type(`visit ${SITE} every 1s timeout 1s`);
   await fault('pause cp-1', 12);
   await fault('heal all', 20);
-  expect(outcome().answer).toBe('The visitors didn’t notice: no request failed.');
+  expect(outcome()?.answer).toBe('The visitors didn’t notice: no request failed.');
   await fault('partition worker-2', 10);
   await fault('heal all', 20);
-  expect(outcome().answer).toMatch(/^The visitors noticed for \d+ seconds: \d+ requests failed\.$/);
-  expect(outcome().explanation).toMatch(/^The cause was partition worker-2 \(at [\d:]+\)\.$/);
+  expect(outcome()?.answer).toMatch(/^The visitors noticed for \d+ seconds: \d+ requests failed\.$/);
+  expect(outcome()?.explanation).toMatch(/^The cause was partition worker-2 \(at [\d:]+\)\.$/);
   await run.type('visit http://10.0.0.21:30099/');
-  expect(outcome().answer).toContain('Another 1 request failed, which no record ties to a fault.');
+  expect(outcome()?.answer).toContain('Another 1 request failed, which no record ties to a fault.');
+  // Without the failed requests, it would seem that none had failed.
+  const { history } = run.model;
+  const answers = { ...history.answers, items: history.answers.items.slice(-5, -1), dropped: 1 };
+  expect(outcome({ ...history, answers })).toBeUndefined();
 });
 
 it('reports redirects and mixed statuses as they were seen, and offers a change that spoils only some requests', async () => {

@@ -2,8 +2,11 @@
 import { resultOf } from '../../api/visitors.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { diagnoseLatency, diagnoseRequest, type RequestDiagnosis } from '../../observe/diagnosis/request.ts';
-import type { VisitRecord } from '../../observe/model/history.ts';
+import type { History, VisitRecord } from '../../observe/model/history.ts';
+import { countUntil } from '../../observe/model/ring.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
+import { sentAt } from '../../observe/model/visits.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { evidenceOfRequest } from '../clues/index.ts';
 import type { Facts, Origin } from '../questions/question.ts';
 import { actionAmong, originAt } from '../questions/steps.ts';
@@ -33,24 +36,45 @@ export function attribute(facts: Facts, visit: VisitRecord): Attribution {
   }
   // The fault isn't cached, because whether it is healed depends on the displayed moment.
   const { action, ...rest } = found;
-  return { ...rest, fault: history.faults.items.findLast(({ cause }) => cause !== undefined && cause === action) };
+  return { ...rest, fault: faultOf(history, action) };
 }
 
-/** Attributes each request, oldest first. Among more than `limit` with one symptom, a sample stands for its neighbours. */
-export function attributeAll(facts: Facts, visits: readonly VisitRecord[], limit = 200): Map<VisitRecord, Attribution> {
+export function faultOf({ faults }: History, action: string | undefined): FaultSpan | undefined {
+  return action === undefined ? undefined : faults.items.findLast(({ cause }) => cause === action);
+}
+
+/** When the fault was healed, if that was after `sent`. Whatever it did to a call of that time is then no longer happening. */
+export function healedAfter(fault: FaultSpan | undefined, sent: Micros): Micros | undefined {
+  const { at = 0, until, resized } = fault ?? {};
+  return until !== undefined && until > Math.max(at, sent) && !resized ? until : undefined;
+}
+
+/** The request that was traced for each request. Readers ask several times a second, so each request is assigned only once. */
+const samples = new WeakMap<VisitRecord, VisitRecord>();
+/** Requests with one symptom share a sample if they ended in the same period, which is at least this long. */
+const MIN_SLICE = SECOND / 4;
+
+/** Attributes each request, and traces at most `limit` new ones with each symptom. A sample never reaches across the start of a fault. */
+export function attributeAll(facts: Facts, visits: readonly VisitRecord[], limit = 100): Map<VisitRecord, Attribution> {
+  const symptomOf = (visit: VisitRecord): string =>
+    [resultOf(visit), visit.status, visit.url, countUntil(facts.history.faults.items, sentAt(visit))].join();
+  const unassigned = visits.filter((visit) => !samples.has(visit));
+  for (const alike of groupBy(unassigned, symptomOf).values())
+    for (const slice of slicesOf(alike, limit)) for (const visit of slice) samples.set(visit, slice[0]);
+
+  const ofSample = new Map<VisitRecord, Attribution>();
   const found = new Map<VisitRecord, Attribution>();
-  for (const alike of groupBy(visits, (visit) => `${resultOf(visit)} ${visit.status} ${visit.url}`).values())
-    for (const slice of slicesOf(alike, limit)) {
-      const attribution = attribute(facts, slice[0]);
-      for (const visit of slice) found.set(visit, attribution);
-    }
-  return new Map([...found].sort(([a], [b]) => a.at - b.at));
+  for (const visit of visits) {
+    const sample = samples.get(visit) ?? visit;
+    const attribution = ofSample.get(sample) ?? attribute(facts, sample);
+    ofSample.set(sample, attribution);
+    found.set(visit, attribution);
+  }
+  return found;
 }
 
-/** The slices are aligned with the clock, so the samples stay the same, and stay cached, while the list moves on. */
 function slicesOf(visits: readonly VisitRecord[], limit: number): Iterable<[VisitRecord, ...VisitRecord[]]> {
-  if (visits.length <= limit) return visits.map((visit) => [visit]);
-  for (let width = 1 << 16; ; width *= 2) {
+  for (let width = MIN_SLICE; ; width *= 2) {
     const slices = groupBy(visits, ({ at }) => String(Math.floor(at / width)));
     if (slices.size <= limit) return slices.values();
   }

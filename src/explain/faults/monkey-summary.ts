@@ -1,9 +1,9 @@
 // Which of a chaos monkey's faults the visitors noticed.
-import { outcomeOf, resultOf } from '../../api/visitors.ts';
+import { isClientError, outcomeOf, resultOf } from '../../api/visitors.ts';
 import { must } from '../../lib/assert.ts';
 import type { History, VisitRecord } from '../../observe/model/history.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
-import { allVisits, sentAt } from '../../observe/model/visits.ts';
+import { allVisits, lacksVisitsSince, sentAt } from '../../observe/model/visits.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { monkeyOf } from '../../sim/faults/monkey-id.ts';
@@ -53,19 +53,24 @@ function noticed(own: readonly VisitRecord[], round: readonly VisitRecord[]): Ju
 
 /** No request is traced to the fault. Those that something else spoiled can't show what it would have done to them. */
 function withoutHarm(
-  { answers }: History,
+  history: History,
   fault: FaultSpan,
   round: readonly VisitRecord[],
   harm: ReadonlyMap<VisitRecord, Attribution>,
 ): Judgement {
   const bad = round.filter((visit) => outcomeOf(visit) !== 'served');
   const isForgotten =
-    (answers.dropped > 0 && fault.at < (answers.items[0]?.at ?? 0)) ||
-    bad.some((visit) => harm.get(visit)?.diagnosis?.reason.kind === 'forgotten');
+    lacksVisitsSince(history, fault.at) || bad.some((visit) => harm.get(visit)?.diagnosis?.reason.kind === 'forgotten');
   if (isForgotten) return { verdict: 'forgotten', evidence: 'Its requests are no longer in the history.' };
   if (round.length === 0) return { verdict: 'unvisited', evidence: 'Nobody was visiting.' };
-  if (bad.length === 0)
-    return { verdict: 'unnoticed', evidence: `${counted(round.length, 'request')}, none failed or slow.` };
+  if (bad.length === 0) {
+    const rejected = round.filter(isClientError);
+    const evidence =
+      rejected.length === 0
+        ? `${counted(round.length, 'request')}, none failed or slow.`
+        : `${harmText(rejected, round.length)}, but no record shows that this fault caused it.`;
+    return { verdict: 'unnoticed', evidence };
+  }
   const causes = new Set(bad.map((visit) => harm.get(visit)?.origin).map((origin) => origin && originText(origin)));
   const known = [...causes].filter((cause) => cause !== undefined);
   const reason = causes.has(undefined) ? 'no record shows that this fault caused it' : `because of ${listed(known)}`;

@@ -8,6 +8,7 @@ import { processOf } from '../../observe/model/leaders.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
 import { machineOf, nodeNameOf } from '../../observe/model/node-names.ts';
 import { machineReady } from '../../observe/model/pods.ts';
+import { lacksVisitsSince } from '../../observe/model/visits.ts';
 import type { Notice } from '../../observe/notices/notice.ts';
 import { RECOVERY } from '../../observe/notices/visits-fail.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
@@ -37,12 +38,13 @@ const MIN_WAIT = RECOVERY;
 /** On a lossy link, a node can be about to become NotReady for ever. */
 const MAX_WAIT = 90 * SECOND;
 
-/** Returns undefined while it is too early to tell. */
+/** Returns undefined while it is too early to tell, and once the history has dropped the requests that would tell. */
 export function outcomeOfFaults(moment: Moment): Outcome | undefined {
   const { world, history, now } = moment;
   const faults = history.faults.items.filter(({ at, command }) => at <= now && !command.startsWith('power-on '));
   const [first, last] = [faults[0], faults.at(-1)];
   if (first === undefined || last === undefined || now - last.at < MIN_WAIT) return undefined;
+  if (lacksVisitsSince(history, first.at)) return undefined;
   if (now - last.at < MAX_WAIT && nodes(moment).some(({ topic, next }) => topic === 'node-silent' && next))
     return undefined;
 

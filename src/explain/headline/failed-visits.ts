@@ -5,7 +5,7 @@ import type { VisitRecord } from '../../observe/model/history.ts';
 import { sentAt } from '../../observe/model/visits.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { Micros } from '../../sim/env.ts';
-import { attributeAll, isSameCause, type Attribution } from '../causes/attribution.ts';
+import { attributeAll, healedAfter, isSameCause, type Attribution } from '../causes/attribution.ts';
 import { demandText } from '../load-texts.ts';
 import { reasonTexts } from '../request-reasons.ts';
 import { scaleUpText } from './autoscalers.ts';
@@ -49,7 +49,7 @@ export function incidentOf(moment: Moment): Incident | undefined {
     .map((result) => visits.filter((visit) => resultOf(visit) === result))
     .filter((bad) => bad.length > 0);
   const lasting = series
-    .map((bad) => bad.filter((visit) => healAfter(visit, harm.get(visit)) === undefined))
+    .map((bad) => bad.filter((visit) => healedAfter(harm.get(visit)?.fault, sentAt(visit)) === undefined))
     .find((bad) => bad.length > 0 && (isTrafficSpike(moment, visits, bad) || !isOver(visits, bad)));
   const bad = lasting ?? series[0] ?? [];
   const samples = [...new Set(bad.flatMap((visit) => harm.get(visit) ?? []))].slice(-MAX_SAMPLES);
@@ -59,7 +59,7 @@ export function incidentOf(moment: Moment): Incident | undefined {
   const causes = samples.filter((sample) => sample.origin !== undefined);
   const subject = { kind: 'request', id: visit.cause ?? '' } as const;
   if (lasting === undefined) {
-    const texts = recoveryTexts(moment, bad, healAfter(visit, finding));
+    const texts = recoveryTexts(moment, bad, healedAfter(finding.fault, sentAt(visit)));
     return { causes, headline: { topic: 'served', rank: Rank.lasting, bad: false, subject, ...texts } };
   }
   const base = { rank: Rank.traffic, bad: true, subject, origin };
@@ -96,12 +96,6 @@ export function symptomText(visit: VisitRecord): string {
 export function countText(moment: Moment, result: RequestResult): string {
   if (result === 'slow') return slowVisits(moment);
   return result === 'rejected' ? rejectedVisits(moment) : failedVisits(moment);
-}
-
-/** When the fault that harmed this request was healed, unless the request was sent after that. */
-function healAfter(visit: VisitRecord, attribution: Attribution | undefined): Micros | undefined {
-  const { at = 0, until, resized } = attribution?.fault ?? {};
-  return until !== undefined && until > Math.max(at, sentAt(visit)) && !resized ? until : undefined;
 }
 
 function recoveryTexts(moment: Moment, bad: readonly VisitRecord[], healedAt: Micros | undefined) {

@@ -8,9 +8,10 @@ import { routerOf, type Trip } from '../../observe/model/trips.ts';
 import { kindText, nameIn, objectOf, partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { answerOfWrites } from '../answers/reported.ts';
+import { faultOf, healedAfter } from '../causes/attribution.ts';
 import { causesOfConnection } from '../causes/request.ts';
 import { LOOKUP_RESULTS } from '../clues/lookups.ts';
-import { originOf } from '../questions/steps.ts';
+import { actionAmong, originOf } from '../questions/steps.ts';
 import { connectionTexts } from '../request-reasons.ts';
 import { object, quoted, Rank, type Headline, type Moment } from './headline.ts';
 import { ofRepeatedEvictions } from './evictions.ts';
@@ -87,9 +88,11 @@ function ofConnections(moment: Moment): Headline | undefined {
   const neverOpened = ({ failed, to, dialled }: Trip): boolean => failed !== undefined && to === dialled;
   const trip = recent.findLast(neverOpened);
   if (trip === undefined) return undefined;
-  const headline = (says: string, key: string): Headline => {
+  const headline = (says: string, key: string): Headline | undefined => {
     const reason = diagnoseConnection(moment, trip);
-    const origin = originOf(history, causesOfConnection(moment, trip, reason));
+    const causes = causesOfConnection(moment, trip, reason);
+    if (healedAfter(faultOf(history, actionAmong(history, causes)?.id), trip.at) !== undefined) return undefined;
+    const origin = originOf(history, causes);
     const [more] = connectionTexts(world, trip, reason);
     return { topic: 'connections-fail', rank: Rank.lasting, bad: true, says, more, subject: object(key), origin };
   };

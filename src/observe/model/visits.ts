@@ -35,3 +35,7 @@ export function allVisits({ answers, pageLoads }: History): readonly VisitRecord
   if (pageLoads.items.length === 0) return answers.items;
   return [...answers.items, ...pageLoads.items.map(asVisit)].sort((a, b) => a.at - b.at);
 }
+
+/** The history has dropped requests that may have ended after this time. */
+export const lacksVisitsSince = ({ answers }: History, since: Micros): boolean =>
+  answers.dropped > 0 && since < (answers.items[0]?.at ?? 0);
