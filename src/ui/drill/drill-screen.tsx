@@ -16,7 +16,8 @@ import { DrillButton } from './parts.tsx';
 import { ResultScreen } from './result-screen.tsx';
 import { ShareSheet } from './share-sheet.tsx';
 
-const UNSAVED = 'This browser cannot store these manifests. Save the files before you leave the page.';
+const UNSAVED =
+  'This browser has no room for these manifests. Delete earlier ones, or save the files before you leave the page.';
 
 export function DrillScreen(): ReactNode {
   const watched = useDrill((state) => state.watched);

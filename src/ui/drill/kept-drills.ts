@@ -1,4 +1,4 @@
-// The browser keeps the last manifests, and each tab keeps its results over a reload.
+// The browser keeps manifests until the user deletes them, and each tab keeps its results over a reload.
 import { BUILD } from '../../sim/build.ts';
 import { recall, remember, storageName } from '../base/remembered.ts';
 import { cancelDrill, isSameInput } from './drill-actions.ts';
@@ -9,7 +9,6 @@ import { inputWithoutSecrets, workWithoutSecrets } from './without-secrets.ts';
 
 const KEY = 'drills';
 const TAB_KEY = storageName('kubarium.drill');
-const MAX_KEPT_DRILLS = 10;
 /** Lessons and homework share this storage, which holds about five million characters. */
 const MAX_KEPT_CHARACTERS = 1_500_000;
 /** Milliseconds between a change and its save. */
@@ -18,10 +17,10 @@ const AFTER_CHANGE = 500;
 /** The newest manifests come first. */
 export const keptDrills = (): KeptDrill[] => parseKeptDrills(recall(KEY) ?? '');
 
-/** False: the browser has refused them. */
+/** False: there is no room for them. */
 function store(drills: readonly KeptDrill[]): boolean {
   const text = JSON.stringify({ format: KEPT_DRILLS_FORMAT, drills });
-  if (text.length > MAX_KEPT_CHARACTERS) return drills.length > 1 && store(drills.slice(0, -1));
+  if (text.length > MAX_KEPT_CHARACTERS) return false;
   remember(KEY, text);
   return recall(KEY) === text;
 }
@@ -32,13 +31,13 @@ export function forgetDrill(id: string): void {
   store(keptDrills().filter((kept) => kept.id !== id));
 }
 
-function keepManifests({ id, input: original }: DrillWork): boolean {
+export function keepManifests({ id, input: original }: DrillWork): boolean {
   const input = inputWithoutSecrets(original);
   if (Object.values(input.files).every((text) => text === '')) return true;
   const others = keptDrills().filter(
     (kept) => kept.id !== id && !isSameInput(kept.input, input) && !isSameInput(kept.input, original),
   );
-  return store([{ id, savedAt: Date.now(), input }, ...others].slice(0, MAX_KEPT_DRILLS));
+  return store([{ id, savedAt: Date.now(), input }, ...others]);
 }
 
 let soon: number | undefined;
