@@ -7,7 +7,14 @@ import { useEffect, useRef, type SyntheticEvent } from 'react';
 export function useModal(close: () => void) {
   const ref = useRef<HTMLDialogElement>(null);
   const wasCancelled = useRef(false);
-  useEffect(() => ref.current?.showModal(), []);
+  useEffect(() => {
+    const opener = document.activeElement;
+    ref.current?.showModal();
+    // The browser doesn't return the focus from a dialog that is removed while it is open, as when one of its buttons ends it.
+    return () => {
+      if (document.activeElement === document.body && opener instanceof HTMLElement) opener.focus();
+    };
+  }, []);
   // React also delivers the events of nested dialogs and file inputs.
   const isOwn = ({ target }: SyntheticEvent): boolean => target === ref.current;
   const onCancel = (event: SyntheticEvent): void => {
