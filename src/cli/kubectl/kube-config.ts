@@ -15,9 +15,12 @@ interface Source {
   readonly file: KubeConfigFile;
 }
 
+export const kubeConfigPaths = (cwd: string, given: readonly string[]): string[] =>
+  given.map((path) => resolvePath(cwd, path));
+
 /** The merged kubeconfig files, read anew for every use so that all sessions agree. Models clientcmd's loading rules and ModifyConfig. */
 export function kubeConfig(fs: FileSystem, cwd: string, given: readonly string[]): KubeConfig {
-  const paths = given.map((path) => resolvePath(cwd, path));
+  const paths = kubeConfigPaths(cwd, given);
   const exists = (path: string): boolean => fs.kind(path) === 'file';
   const main = paths.find(exists) ?? paths.at(-1) ?? '';
   const read = (): Source[] =>

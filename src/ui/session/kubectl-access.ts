@@ -1,12 +1,11 @@
 import type { LocalCluster } from '../../api/protocols/local-cluster.ts';
 import { CliError } from '../../cli/kubectl/errors.ts';
 import type { KubeConfigFile } from '../../cli/kubectl/io.ts';
-import { mergedKubeConfig } from '../../cli/kubectl/kube-config.ts';
+import { kubeConfigPaths, mergedKubeConfig } from '../../cli/kubectl/kube-config.ts';
 import { str } from '../../cli/kubectl/object.ts';
 import { HOME, LAPTOP_CONFIG } from '../../cli/terminal/home.ts';
 import type { ShellPlace } from '../../cli/terminal/messages.ts';
 import { shellWord } from '../../lib/shell-word.ts';
-import { resolvePath } from '../../unix/file-system.ts';
 import { USUAL_ACCESS, type KubectlAccess } from './button-line.ts';
 import type { Files } from './laptop-files.ts';
 
@@ -25,7 +24,7 @@ export async function kubectlAccess(
   read: (paths: readonly string[]) => Promise<Files | undefined>,
 ): Promise<KubectlAccess> {
   const names = local === undefined ? KUBEADM : { cluster: local.context, users: [local.user ?? local.context] };
-  const paths = kubeconfig.split(':').flatMap((path) => (path === '' ? [] : resolvePath(cwd, path)));
+  const paths = kubeConfigPaths(cwd, kubeconfig.split(':').filter(Boolean));
   const files = await read([...paths, LAPTOP_CONFIG]);
   const load = (wanted: readonly string[]): KubeConfigFile | undefined => {
     try {
