@@ -104,14 +104,17 @@ it('stops reporting a Pod’s failed connections when their fault is healed', as
 it('traces a few samples of heavy traffic, and never goes back to a request', async () => {
   const samplesUntil = (end: number) => {
     const failed = run.model.history.answers.items.filter(({ at, status }) => at <= end && status === 502);
-    return [...attributeAll({ ...run.model, epoch: DEFAULT_EPOCH }, failed, 10).values()].map(({ visit }) => visit.at);
+    return [...attributeAll({ ...run.model, epoch: DEFAULT_EPOCH }, failed).values()].map(({ visit }) => visit.at);
   };
   await run.type(`visit ${SITE} every 50ms`);
   await fault('http-error 502 100% svc/site', 6);
   const early = samplesUntil(run.cluster.now - 4 * SECOND);
   expect(early.length).toBeGreaterThan(30);
   expect(new Set(early).size).toBeLessThanOrEqual(10);
-  expect(samplesUntil(run.cluster.now).slice(0, early.length)).toEqual(early);
+  await wait(3);
+  const all = samplesUntil(run.cluster.now);
+  expect(all.slice(0, early.length)).toEqual(early);
+  expect(new Set(all.slice(early.length)).size).toBeLessThanOrEqual(5);
 });
 
 it('tells the failures of two faults apart', async () => {

@@ -53,6 +53,8 @@ export function healedAfter(fault: FaultSpan | undefined, sent: Micros): Micros 
 const samples = new WeakMap<VisitRecord, VisitRecord>();
 /** Requests with one symptom share a sample if they ended in the same period, which is at least this long. */
 const MIN_SLICE = SECOND / 4;
+/** Heavy traffic fills the history, which also makes each sample slower to trace. */
+const MIN_BUSY_SLICE = 2 * SECOND;
 
 /** Attributes each request, and traces at most `limit` new ones with each symptom. A sample never reaches across the start of a fault. */
 export function attributeAll(facts: Facts, visits: readonly VisitRecord[], limit = 100): Map<VisitRecord, Attribution> {
@@ -74,7 +76,7 @@ export function attributeAll(facts: Facts, visits: readonly VisitRecord[], limit
 }
 
 function slicesOf(visits: readonly VisitRecord[], limit: number): Iterable<[VisitRecord, ...VisitRecord[]]> {
-  for (let width = MIN_SLICE; ; width *= 2) {
+  for (let width = visits.length > limit ? MIN_BUSY_SLICE : MIN_SLICE; ; width *= 2) {
     const slices = groupBy(visits, ({ at }) => String(Math.floor(at / width)));
     if (slices.size <= limit) return slices.values();
   }
