@@ -14,7 +14,6 @@ import { recordingOfAll } from '../session/branches/branch.ts';
 import { isLongBoot, optionsOfRecording } from '../session/options.ts';
 import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { DifferenceCard, InvitationCard } from '../share/replay-cards.tsx';
-import { ShareDialog } from '../share/share-dialog.tsx';
 import app from '../widgets/app.module.css';
 import { late } from '../widgets/boundary.tsx';
 import { DropZone } from '../files/drop-zone.tsx';
@@ -37,6 +36,7 @@ import { downloadFiles, RunSummary } from '../saved-work/saved-work.tsx';
 import { singleFile } from '../base/single-file.ts';
 import { BootCard } from './boot-card.tsx';
 
+const ShareDialog = late(async () => (await import('../share/share-dialog.tsx')).ShareDialog);
 const CourseDialog = late(async () => (await import('../lessons/course-dialog.tsx')).CourseDialog);
 const EditorDialog = late(async () => (await import('../lessons/editor-dialog.tsx')).EditorDialog);
 const LOADING_EDITOR = (
@@ -99,9 +99,9 @@ export function Keeping(): ReactNode {
       <DropZone take={hasDrill ? giveToDrill : undefined} />
       <DrillLayer />
       {dialog === 'files' && <FilesDialog />}
-      {dialog === 'share' && <ShareDialog />}
       {dialog === 'saved' && <SavedRunsDialog />}
       <Suspense>
+        {dialog === 'share' && <ShareDialog />}
         {dialog === 'lessons' && <CourseDialog />}
         {dialog === 'lesson-editor' && (
           <Suspense fallback={LOADING_EDITOR}>
