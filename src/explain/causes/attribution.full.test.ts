@@ -62,6 +62,16 @@ it('says that visitors get 404 from an Ingress path without a rewrite', async ()
   await run.type('kubectl delete ingress blog');
 });
 
+it.each(['deployment/site', 'pod/POD'])(
+  'does not call hanging requests a success when %s is paused',
+  async (target) => {
+    await run.type(`visit ${SITE} every 200ms`, 'sleep 3');
+    await fault(`pause ${target.replace('POD', podOn('worker-1').metadata?.name ?? '')}`, 3);
+    expect(run.text).toMatch(/\d+ requests are still waiting for a response\.$/);
+    expect(await readings(10)).not.toMatch(REASSURING);
+  },
+);
+
 it.each([
   ['sysctl -w net.ipv4.ip_forward=0', 'sysctl -w net.ipv4.ip_forward=1'],
   ['iptables -I FORWARD -j DROP', 'iptables -D FORWARD -j DROP'],

@@ -17,6 +17,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { attributeAll, isSameCause, type Attribution } from '../causes/attribution.ts';
 import { noticesSince, sentences, type Moment } from '../headline/headline.ts';
 import { nodes } from '../headline/nodes.ts';
+import { waitingVisits } from '../headline/visits.ts';
 import { heartbeatGapAt } from '../questions/heartbeat-gap.ts';
 import { originText } from '../questions/steps.ts';
 import { harmText } from './harm-text.ts';
@@ -83,7 +84,10 @@ function durationText(time: Micros): string {
 }
 
 /** `harmed`: the requests that are traced to a fault. `others`: the remaining failed or slow ones. */
-function effectOnVisitors({ history, now }: Moment, harmed: readonly VisitRecord[], others: readonly VisitRecord[]) {
+function effectOnVisitors(moment: Moment, harmed: readonly VisitRecord[], others: readonly VisitRecord[]) {
+  const { history, now } = moment;
+  if (harmed.length + others.length === 0 && waitingVisits(moment) !== '')
+    return { isOngoing: true, answer: 'No request has failed yet.' };
   if (harmed.length === 0)
     return { isOngoing: false, answer: withoutHarm(between(history.answers, now - RECOVERY, now), others) };
   let [length, lastAt] = [0, -Infinity];

@@ -7,7 +7,7 @@ import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { counted, listed } from '../../observe/selectors/words.ts';
 import { capital, object, Rank, sentences, type Moment, type Headline, type HeadlineRule } from './headline.ts';
-import { visitsText } from './visits.ts';
+import { visitsText, waitingVisits } from './visits.ts';
 
 const isOnPods = ({ scope, fault }: FaultState): boolean => scope !== undefined || fault === 'monkey';
 
@@ -53,6 +53,7 @@ export function calm(moment: Moment): Headline {
   );
   const idle = storedUnder(world, PREFIX.daemonsets).find(fitsNoNode);
   const base = { topic: 'calm', rank: Rank.calm, bad: false, more };
+  if (waitingVisits(moment) !== '') return { ...base, says: 'Some requests are hanging.' };
   if (idle === undefined) return { ...base, says: 'All is well.' };
   return { ...base, says: `No node is eligible for DaemonSet ${nameIn(idle.key)}.`, subject: object(idle.key) };
 }

@@ -1,16 +1,19 @@
-import { isAnswered, isClientError, isRedirect, resultOf } from '../../api/visitors.ts';
+import { isAnswered, isClientError, isRedirect, resultOf, SLOW_AFTER } from '../../api/visitors.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
 import { between } from '../../observe/model/ring.ts';
-import { sentAt } from '../../observe/model/visits.ts';
+import { lacksVisitsSince, sentAt } from '../../observe/model/visits.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import { percentile, statusesText } from '../../observe/selectors/visit-figures.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { sentences, type Moment } from './headline.ts';
+
+const RECENT = 10 * SECOND;
 
 /** The visits that have ended in the last seconds. A slow visitor's last visit still counts. */
 export function recentVisits({ world, history, now, omitsVisits }: Moment): readonly VisitRecord[] {
   if (omitsVisits === true) return [];
-  const window = Math.max(10 * SECOND, ...world.visitors.map(({ every }) => every * 1_000));
+  const window = Math.max(RECENT, ...world.visitors.map(({ every }) => every * 1_000));
   return between(history.answers, now - window + 1, Infinity);
 }
 
@@ -42,6 +45,17 @@ export function slowVisits(moment: Moment): string {
   return slow.length === 1 ? `The last request took ${time}.` : `Median latency is ${time}.`;
 }
 
+/** A request that hangs has no result until its timeout. Empty: none has waited long enough to be slow. */
+export function waitingVisits(moment: Moment): string {
+  const { history, now, omitsVisits } = moment;
+  if (omitsVisits === true || lacksVisitsSince(history, now - RECENT)) return '';
+  const ended = new Set(recentVisits(moment).map(({ cause }) => cause));
+  const { length } = between(history.sentVisits, now - RECENT + 1, now - SLOW_AFTER).filter(({ id }) => !ended.has(id));
+  return length === 0
+    ? ''
+    : `${counted(length, 'request')} ${length === 1 ? 'is' : 'are'} still waiting for a response.`;
+}
+
 /** Empty: there are no visitors. */
 export function visitsText(moment: Moment, served = 'Requests are still succeeding.'): string {
   const visits = recentVisits(moment);
@@ -49,6 +63,7 @@ export function visitsText(moment: Moment, served = 'Requests are still succeedi
   return (
     sentences(failedVisits(moment), rejectedVisits(moment)) ||
     slowVisits(moment) ||
+    waitingVisits(moment) ||
     shareText(moment, redirected, `got a redirect (${statusesText(redirected)}), which visitors don't follow`) ||
     (visits.length > 0 ? served : '')
   );

@@ -44,6 +44,8 @@ export interface History extends BrowserHistory, FailureHistory, KeptRecords, Lo
   readonly chains: CommandChains;
   readonly outputs: Map<ProcessId, Ring<OutputLine>>;
   readonly messages: Ring<Message>;
+  /** The starts of the visitors' requests, which `answers` ends. */
+  readonly sentVisits: Ring<Cause>;
   readonly answers: Ring<VisitRecord>;
   /** The answers of Gateways. */
   readonly routings: Ring<Routing>;
@@ -164,6 +166,7 @@ export function createHistory(): History {
     chains: createChains(),
     outputs: new Map(),
     messages: createRing(30_000),
+    sentVisits: createRing(MAX_VISITS),
     answers: createRing(MAX_VISITS),
     routings: createRing(2_000),
     trips: createRing(16_000),
@@ -190,10 +193,13 @@ export function foldHistory(history: History, world: World, event: TraceEvent): 
   keepFailures(history, history.chains, world, event);
   keepLoad(history, event);
   switch (event.kind) {
-    case 'cause':
-      keepCause(history.causes, causeOf(event));
-      if (isCommand(event.action)) push(history.commands, { ...causeOf(event), writes: [] });
+    case 'cause': {
+      const cause = causeOf(event);
+      keepCause(history.causes, cause);
+      if (isCommand(event.action)) push(history.commands, { ...cause, writes: [] });
+      if (event.action.by === 'visitor' && !event.action.browser) push(history.sentVisits, cause);
       return;
+    }
     case 'output':
       // Its answers are long, and nobody reads them here.
       if (event.process === Dashboard.process) return;

@@ -96,6 +96,7 @@ export function historyAt(history: History, at: Micros): History {
     reconciles: cutLists(history.reconciles, at),
     userRequests: cut(history.userRequests, at),
     componentRequests: cut(history.componentRequests, at),
+    sentVisits: cut(history.sentVisits, at),
     answers: cut(history.answers, at),
     loads: cut(history.loads, at),
     works: cut(history.works, at),
