@@ -90,7 +90,7 @@ describe('with one control-plane machine', { timeout: 60_000 }, () => {
     );
     await run.until(/^The kubelet on worker-1 is running but not reporting, and the node is NotReady/, 70);
     expect(why().origin).toBeUndefined();
-    expect(why().details?.join()).toMatch(/6444.*A replay can test .*sed -i/);
+    expect(why().details?.join()).toMatch(/6444.*A replay can test .*sed -i/s);
   });
 
   test('a moved manifest is the origin of a missing component', async () => {
