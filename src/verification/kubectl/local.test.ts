@@ -7,12 +7,15 @@ const recorded = readFileSync(new URL('local-recorded.txt', import.meta.url), 'u
   .slice(1)
   .map((part) => ({ line: part.slice(0, part.indexOf('\n')), answer: part.slice(part.indexOf('\n') + 1).trimEnd() }));
 
+/** Kubarium adds this line after the real kubectl's error. */
+const TAB_HINT = /^hint: STDIN, line \d+: this line is indented with a tab.*$/m;
+
 describe('paths, YAML and kustomize on the laptop', () => {
   const cluster = new Cluster({ seed: 1, topology: { controlPlanes: 1, workers: 0 } });
   beforeAll(() => cluster.boot(), 60_000);
 
   it.each(recorded)('$line', async ({ line, answer }) => {
-    expect((await cluster.type(line)).trimEnd()).toBe(answer);
+    expect((await cluster.type(line)).replace(TAB_HINT, '').trimEnd()).toBe(answer);
   });
 
   it.each(['kustomize localize', 'kustomize edit fix --vars', 'kubectl version --client --profile=cpu'])(
