@@ -38,7 +38,8 @@ async function pushFile(task: Task, file: string, isQuiet: boolean): Promise<num
     return fail(error.message);
   }
   if (!isObject(image)) return fail('the file must have fields such as image and ports');
-  if (documents.length > 1)
+  // A manifest has no image field, and the registry's error says more about that.
+  if (documents.length > 1 && 'image' in image)
     return fail(
       `the file has ${documents.length} YAML documents, but can describe only one image. Give each document its own file`,
     );
