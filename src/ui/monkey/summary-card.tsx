@@ -27,9 +27,9 @@ export function SummaryCard({ monkey, close }: { readonly monkey: FaultSpan; rea
   // Requests that were in flight when the monkey stopped may still time out.
   const settledAt = (monkey.until ?? 0) + MAX_TIMEOUT * MILLISECOND;
   const second = useTrace(({ live }) => Math.floor(Math.min(live.status.now, settledAt) / SECOND));
-  // eslint-disable-next-line react-hooks/exhaustive-deps -- `second` tells that the history has grown
   const summary = useMemo(
     () => summarizeMonkey({ ...trace.getState().live.model, epoch }, monkey),
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- `second` tells that the history has grown
     [trace, epoch, monkey, second],
   );
   const rounds = summary.rounds.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
