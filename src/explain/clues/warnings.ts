@@ -21,7 +21,7 @@ export function warningClues(facts: Facts, { stored }: Subject, { bad, says, det
   if (stored === undefined) return [];
   const object = objectOf(stored) as Partial<KubeObject>;
   const pod = bad ? failingPodOf(facts, stored) : undefined;
-  // A healthy object has got over the Warnings from before its last change.
+  // A healthy object has recovered from the Warnings from before its last change.
   const since = bad ? 0 : stored.at - (stored.at === stored.createdAt ? SECOND : 0);
   const owners = pod && pod.metadata?.uid !== object.metadata?.uid ? [object, pod] : [object];
   const answer = [says, ...details].join('\n');

@@ -68,7 +68,7 @@ describe('the report', () => {
       { at: 55 * SECOND, kind: '', severity: 'warning', subject, text },
     ],
     visits: new Map(
-      [2, 12, 100, 120].map((bucket) => [bucket, { answered: 2, slow: 0, failed: bucket < 120 ? 1 : 0 }]),
+      [2, 12, 100, 120].map((bucket) => [bucket, { answered: 2, slow: 0, rejected: 0, failed: bucket < 120 ? 1 : 0 }]),
     ),
     link: 'https://example.org/#r=1',
   });

@@ -75,7 +75,10 @@ function impactOf(visits: History['visits'], since: Micros): string {
   if (all === 0) return `The cluster had no visitors after ${duration(since)}.`;
   const head = `After ${duration(since)}, ${failed} of ${counted(all, 'request')} failed.`;
   const slow = buckets.reduce((sum, [, count]) => sum + count.slow, 0);
-  const tail = slow === 0 ? '' : ` ${counted(slow, 'request')} got a slow response.`;
+  const rejected = buckets.reduce((sum, [, count]) => sum + count.rejected, 0);
+  const got = (count: number, what: string): string =>
+    count === 0 ? '' : ` ${counted(count, 'request')} got ${what}.`;
+  const tail = got(rejected, 'a 4xx status') + got(slow, 'a slow response');
   if (failed === 0) return head + tail;
   return `${head} The first failure was at ${duration(failing[0] ?? 0)} and the last at ${duration(failing.at(-1) ?? 0)}.${tail}`;
 }

@@ -1,5 +1,5 @@
 import { Dashboard } from '../../api/protocols/gateway.ts';
-import { outcomeOf } from '../../api/visitors.ts';
+import { resultOf } from '../../api/visitors.ts';
 import type { Notice } from '../notices/notice.ts';
 import { isClusterDeletion, newWrites, NO_DATA, revisionOf, type StoreNote } from '../store/store.ts';
 import { dropOldest } from '../../lib/recent-map.ts';
@@ -123,8 +123,9 @@ export interface Loss {
 
 export interface VisitCount {
   readonly answered: number;
-  /** A part of `answered`. */
+  /** This and `rejected` are parts of `answered`. */
   readonly slow: number;
+  readonly rejected: number;
   readonly failed: number;
 }
 
@@ -312,13 +313,18 @@ function foldAdmission(admissions: Ring<Admission>, admission: Admission): void 
 }
 
 export function countOfVisit(visit: Pick<VisitRecord, 'status' | 'took'>): VisitCount {
-  const outcome = outcomeOf(visit);
-  const failed = Number(outcome === 'failed');
-  return { answered: 1 - failed, slow: Number(outcome === 'slow'), failed };
+  const result = resultOf(visit);
+  const failed = Number(result === 'failed');
+  return { answered: 1 - failed, slow: Number(result === 'slow'), rejected: Number(result === 'rejected'), failed };
 }
 
 export function addVisits(a: VisitCount, b: VisitCount): VisitCount {
-  return { answered: a.answered + b.answered, slow: a.slow + b.slow, failed: a.failed + b.failed };
+  return {
+    answered: a.answered + b.answered,
+    slow: a.slow + b.slow,
+    rejected: a.rejected + b.rejected,
+    failed: a.failed + b.failed,
+  };
 }
 
 function addToBucket<T>(buckets: Map<number, T>, at: Micros, count: T, add: (a: T, b: T) => T): void {

@@ -1,4 +1,4 @@
-import { Internet, outcomeOf, SLOW_AFTER } from '../../api/visitors.ts';
+import { Internet, resultOf, SLOW_AFTER } from '../../api/visitors.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';
 import { podOfProcess } from '../../observe/model/fold-traffic.ts';
 import type { History } from '../../observe/model/history.ts';
@@ -152,7 +152,7 @@ export function travelsOf(world: World, history: History, apps: Apps, since: Mic
 function isForUnservedVisit({ causes, answers }: History, { cause = '' }: Dial): boolean {
   if (causes.get(cause)?.action.by !== 'visitor') return false;
   const answer = answers.items.findLast((one) => one.cause === cause);
-  return answer === undefined || outcomeOf(answer) !== 'served';
+  return answer === undefined || resultOf(answer) !== 'served';
 }
 
 /** Undefined: the visit goes to no shown application, is part of a stream, or its result is still open. */
@@ -172,8 +172,8 @@ function visitOf(world: World, history: History, apps: Apps, { cause = '', at }:
   const answer = history.answers.items.findLast((one) => one.cause === cause);
   const isLost = dials.some(({ result }) => result !== 'open');
   if (way.length === 0 || (answer === undefined && !isLost && pod === undefined)) return undefined;
-  const failed = answer === undefined ? isLost : outcomeOf(answer) === 'failed';
-  const slow = answer === undefined ? world.now - at > SLOW_AFTER : outcomeOf(answer) === 'slow';
+  const failed = answer === undefined ? isLost : ['failed', 'rejected'].includes(resultOf(answer));
+  const slow = answer === undefined ? world.now - at > SLOW_AFTER : resultOf(answer) === 'slow';
   // Without a pod, a request that no rule refused has not come as far as the Service.
   const stops = pod === undefined && service !== undefined && way.length > 2 && !service.lines.some(({ bad }) => bad);
   return {

@@ -41,7 +41,7 @@ export function useCode(
       const value = model.getValue();
       work.setDraft(path, value === text ? undefined : value);
     });
-    // The draft has got another name, which leaves the file's own text.
+    // The draft now has another name, which leaves the file's own text.
     const stopFollowing = work.state.subscribe(({ drafts }, before) => {
       const hasMoved = editId === undefined && before.drafts.has(path) && !drafts.has(path);
       if (hasMoved && model.getValue() !== text) model.setValue(text);

@@ -38,7 +38,7 @@ let cancelling = new AbortController();
 let turn = Promise.resolve();
 /** Gives the book the files of earlier visits, before any others. */
 let restoring: Promise<void> | undefined;
-/** The last file of each name that the book has got. */
+/** The last file of each name that was added to the book. */
 let added = new Map<string, Uint8Array>();
 
 const sourceOf = ([name, file]: Picked): Source => ({

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { createHistory } from '../../observe/model/history.ts';
+import { addVisits, countOfVisit, createHistory } from '../../observe/model/history.ts';
 import { flagsOf } from './timeline-flags.ts';
-import { shortText } from './timeline-lanes.ts';
+import { shortText, visitBars, visitsNear } from './timeline-lanes.ts';
 
 const CONTAINER = `cp-1/${'8b'.repeat(32)}`;
 
@@ -41,4 +41,11 @@ it('flags a resize and each fault of a monkey, but not their heals', () => {
     'latency 3s etcd',
   ]);
   expect(flags.filter(({ program }) => program !== undefined)).toEqual([]);
+});
+
+it('does not show a 4xx response as served', () => {
+  const history = createHistory();
+  history.visits.set(0, [200, 403, 404].map((status) => countOfVisit({ status, took: 1 })).reduce(addVisits));
+  expect(visitBars(history, 60e6)).toMatchObject([{ answered: 1, failed: 2 }]);
+  expect(visitsNear(history, 0, 60e6)).toBe('1 of 3 requests served, 2 got 4xx');
 });

@@ -5,6 +5,7 @@ import { scopeName } from '../../sim/faults/pod-target.ts';
 import type { PhaseLane } from '../stores/phase-lane.ts';
 import type { PodShape } from '../../observe/model/pods.ts';
 import { CONTAINER_ID, shownNames } from '../../observe/model/shown-names.ts';
+import { counted } from '../../observe/selectors/words.ts';
 
 export interface Scale {
   /** The virtual time at the right edge. */
@@ -117,7 +118,12 @@ export function visitBars(history: History, end: Micros): Lanes['visits'] {
     const bar = Math.floor((bucket * WRITE_BUCKET) / per);
     bars.set(bar, sum(bars.get(bar), count));
   }
-  return [...bars].map(([bar, count]) => ({ x: bar * 2, ...count }));
+  return [...bars].map(([bar, count]) => ({ x: bar * 2, ...withRejectedAsFailed(count) }));
+}
+
+/** A bar has only three colours, and the status line calls a 4xx response failing too. */
+function withRejectedAsFailed({ answered, slow, rejected, failed }: VisitCount): VisitCount {
+  return { answered: answered - rejected, slow, rejected: 0, failed: failed + rejected };
 }
 
 function sum(a: VisitCount | undefined, b: VisitCount): VisitCount {
@@ -128,12 +134,13 @@ function sum(a: VisitCount | undefined, b: VisitCount): VisitCount {
 export function visitsNear({ visits }: Pick<History, 'visits'>, at: Micros, end: Micros): string {
   const per = end / BARS;
   const from = Math.floor(at / per) * per;
-  let count: VisitCount = { answered: 0, slow: 0, failed: 0 };
+  let count: VisitCount = { answered: 0, slow: 0, rejected: 0, failed: 0 };
   for (let bucket = Math.ceil(from / WRITE_BUCKET); bucket * WRITE_BUCKET < from + per; bucket++)
     count = sum(visits.get(bucket), count);
-  const { answered, slow, failed } = count;
+  const { answered, slow, rejected, failed } = count;
   if (answered + failed === 0) return '';
-  return `${answered} of ${answered + failed} ${answered + failed === 1 ? 'request' : 'requests'} served${slow > 0 ? `, ${slow} slowly` : ''}`;
+  const served = `${answered - rejected} of ${counted(answered + failed, 'request')} served`;
+  return [served, slow > 0 && `${slow} slowly`, rejected > 0 && `${rejected} got 4xx`].filter(Boolean).join(', ');
 }
 
 export interface Area {

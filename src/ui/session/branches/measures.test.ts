@@ -39,6 +39,11 @@ test('a calm branch has no trouble, and trouble outside the span does not count'
   });
 });
 
+test('all is not well while requests get a 4xx status', () => {
+  expect(measure(modelOf(visit(20, 200), visit(30, 403)), SPAN).wellAfter).toBeUndefined();
+  expect(measure(modelOf(visit(30, 403), visit(40, 200)), SPAN).wellAfter).toBe(20 * SECOND);
+});
+
 test('the figures add up, and all is well after the last trouble', () => {
   const model = modelOf(
     ...[role(8, 'cp-1', 1, 'follower'), role(12, 'cp-2', 2, 'leader')],

@@ -50,7 +50,7 @@ export function measure({ history, phases }: Recorded, span: Span): Measures {
   const visits = visitsIn(history, span);
   const leaderless = gapsOf(history.elections.items, span);
   const notReady = notReadyIn(phases.samples, span);
-  const bad = visits.findLast(({ slow, failed }) => slow + failed > 0);
+  const bad = visits.findLast(({ slow, rejected, failed }) => slow + rejected + failed > 0);
   const ends = [...leaderless, ...notReady].map(({ until }) => until);
   const last = Math.max(span.from, ...ends, bad?.at ?? 0);
   return {
@@ -59,7 +59,7 @@ export function measure({ history, phases }: Recorded, span: Span): Measures {
     slowVisits: sum(visits.map(({ slow }) => slow)),
     leaderless: sum(leaderless.map(({ from, until }) => until - from)),
     podTimeNotReady: sum(notReady.map(({ from, until, pods }) => (until - from) * pods)),
-    wellAfter: goesOn(visits) || ends.includes(span.until) ? undefined : last - span.from,
+    wellAfter: visits.at(-1)?.rejected || goesOn(visits) || ends.includes(span.until) ? undefined : last - span.from,
     refusedWrites: history.refusals.items.filter(({ at }) => at >= span.from && at < span.until).length,
   };
 }
