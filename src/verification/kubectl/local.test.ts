@@ -1,14 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../cluster/cluster.ts';
+import { TAB_HINT } from './parity.testing.ts';
 
 const recorded = readFileSync(new URL('local-recorded.txt', import.meta.url), 'utf8')
   .split(/^\$ /m)
   .slice(1)
   .map((part) => ({ line: part.slice(0, part.indexOf('\n')), answer: part.slice(part.indexOf('\n') + 1).trimEnd() }));
-
-/** Kubarium adds this line after the real kubectl's error. */
-const TAB_HINT = /^hint: STDIN, line \d+: this line is indented with a tab.*$/m;
 
 describe('paths, YAML and kustomize on the laptop', () => {
   const cluster = new Cluster({ seed: 1, topology: { controlPlanes: 1, workers: 0 } });

@@ -77,6 +77,8 @@ export function describeParity(named: RegExp): void {
 
 /** The terminal prints this, not kubectl. */
 const IMAGE_HINT = /^hint: Kubarium doesn't have the image .*\nIf the name is right, run: stand-in .*\n/gm;
+/** Kubarium adds this line after the real kubectl's error. */
+export const TAB_HINT = /^hint: \S+, line \d+: this line is indented with a tab.*\n/gm;
 /** The log of client-go's reflector depends on the moment at which its context ends. */
 const REFLECTOR_LOG = /^[EWI]\d{4} .* reflector\.go:.*\n/gm;
 
@@ -88,6 +90,7 @@ function comparable(text: string, bench: Bench, alone: boolean): string {
   const seen = text
     .replaceAll(REFLECTOR_LOG, '')
     .replaceAll(IMAGE_HINT, '')
+    .replaceAll(TAB_HINT, '')
     .replaceAll(LOG_HEADER, '$1 ')
     .replaceAll(/X509SHA256=[0-9a-f]+/g, 'X509SHA256=HEX')
     .replaceAll(/(RenewTime: +).*/g, '$1DATE')
