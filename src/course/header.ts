@@ -96,7 +96,7 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
     kind: field('kind', 'lesson', oneOf(['lesson', 'exercise', 'start'])),
     seed: field('seed', 1, wholeNumber(0, MAX_SEED)),
     machines: field('machines', {}, machinesOf),
-    view: field('view', 'machines', oneOf(['machines', 'apps'])),
+    view: field('view', 'machines', oneOf(['machines', 'apps', 'calls'])),
     tray: field('tray', 'false', oneOf(['true', 'false'])) === 'true',
     rounds: field('rounds', 0, wholeNumber(0, MAX_ROUNDS)),
   };

@@ -36,7 +36,7 @@ export interface Header {
   readonly seed: number;
   /** The parts of the topology that differ from the default. */
   readonly machines: JsonObject;
-  readonly view: 'machines' | 'apps';
+  readonly view: 'machines' | 'apps' | 'calls';
   /** The page shows the builder's tray of parts. */
   readonly tray: boolean;
   /** How many of the builder's rounds follow the written steps. */
@@ -104,7 +104,7 @@ export interface Text {
 export interface Show {
   readonly kind: 'show';
   readonly line: number;
-  readonly view?: 'machines' | 'apps';
+  readonly view?: 'machines' | 'apps' | 'calls';
   /** Opens a cutaway in place of the map. */
   readonly inside?: CutawayName | 'off';
   /** Words for `Judge.target`. */

@@ -20,7 +20,7 @@ const SINGLE = ['do', 'until', 'otherwise'];
 const WITH_WORDS = ['heading', 'predict', 'question', 'write', 'otherwise', 'cheat'];
 
 const SHOW: Readonly<Record<string, (text: string) => Partial<Show>>> = {
-  view: (text) => ({ view: oneOf(['machines', 'apps'])(text) }),
+  view: (text) => ({ view: oneOf(['machines', 'apps', 'calls'])(text) }),
   select: (select) => ({ select }),
   tab: (text) => ({ tab: oneOf(['why', 'yaml', 'events', 'logs', 'belief', 'rules'])(text) }),
   records: (text) => ({

@@ -13,12 +13,13 @@ const KINDS: Readonly<Record<TargetKind, readonly string[]>> = {
   call: ['an arrow'],
 };
 
-type View = 'machines' | 'apps';
+type View = 'machines' | 'apps' | 'calls';
 
 /** Where a view draws less than that. */
 const DRAWN: Readonly<Record<View, Partial<typeof KINDS>>> = {
   machines: { pods: ['a Pod'], service: [], call: [] },
-  apps: { process: [], link: [] },
+  apps: { process: [], link: [], call: [] },
+  calls: { process: [], link: [] },
 };
 
 /** `a machine, a component or a Pod`. With a view, only the targets that it draws. */

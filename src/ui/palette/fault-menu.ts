@@ -18,6 +18,7 @@ const CLOUD: Section = ['The cloud', ({ group }) => group === 'cloud'];
 /** A fault that can hit several kinds of target is listed under the first heading that fits. */
 const SECTIONS: Readonly<Record<Mode, readonly Section[]>> = {
   apps: [TRAFFIC, PODS, MACHINES, LINKS, DISKS, CLOUD],
+  calls: [TRAFFIC, PODS, MACHINES, LINKS, DISKS, CLOUD],
   machines: [MACHINES, LINKS, PROCESSES, DISKS, APPS, CLOUD],
 };
 

@@ -19,6 +19,7 @@ export interface FaultKind {
 const COMMON: Readonly<Record<Mode, readonly string[]>> = {
   machines: ['power-off', 'partition', 'kill'],
   apps: ['power-off', 'latency', 'partition'],
+  calls: ['power-off', 'latency', 'partition'],
 };
 
 /** In the order of the menu. */

@@ -8,8 +8,8 @@ export type LeftTab =
   | { readonly kind: 'terminal'; readonly session: number }
   | { readonly kind: 'editor'; /** The editor opens this file. */ readonly file?: string; readonly line?: number };
 export type RightTab = 'etcd' | 'dashboard' | 'messages' | 'events' | 'invariants' | 'internet';
-/** The two pictures of a cluster. */
-export type Mode = 'machines' | 'apps';
+/** The pictures of a cluster. */
+export type Mode = 'machines' | 'apps' | 'calls';
 
 /** A dragged or armed fault above the map. */
 export interface Drag {
