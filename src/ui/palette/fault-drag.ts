@@ -140,9 +140,10 @@ function elementOf(target: Target): Element | null {
   return document.querySelector(`[data-target="${CSS.escape(targetId(target))}"]`);
 }
 
-/** The innermost target that contains an element. */
+/** The innermost target that contains an element. A fault's chip is no part of the victim that it sits on. */
 export function targetAt(element: EventTarget | null): Target | undefined {
-  const marked = element instanceof Element ? element.closest<HTMLElement | SVGElement>('[data-target]') : null;
+  if (!(element instanceof Element)) return undefined;
+  const marked = element.closest<HTMLElement | SVGElement>('[data-target], [data-fault-chip]');
   return marked === null ? undefined : readTarget(marked);
 }
 

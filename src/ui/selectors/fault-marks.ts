@@ -4,10 +4,10 @@ import { residentsOf } from '../../observe/model/residents.ts';
 import { hostOf, type FaultState, type World } from '../../observe/model/world.ts';
 import { directoryOf, namedBy } from '../../observe/selectors/directory.ts';
 import { keyOf } from '../../sim/directory.ts';
-import { splitWords } from '../../sim/faults/index.ts';
 import { podsOf, type PodTarget } from '../../sim/faults/pod-target.ts';
 import type { IconName } from '../base/icons.tsx';
 import { faultKind } from './fault-kinds.ts';
+import { shortText } from './fault-text.ts';
 
 export interface Badge {
   readonly id: string;
@@ -34,18 +34,17 @@ export interface FaultMark extends Badge {
 interface Kind {
   readonly reach: Reach;
   readonly actsOnProcess?: true;
-  text(size: string, command: string): string;
 }
 
 const KINDS: Partial<Record<string, Kind>> = {
-  latency: { reach: 'packets', text: (size) => `+${size.replace(/(?<=\d)(?=[a-z])/, ' ')}` },
-  loss: { reach: 'packets', text: (size) => `${size} lost` },
-  partition: { reach: 'packets', text: () => 'cut' },
-  'http-error': { reach: 'requests', text: (size, command) => `${size} ${splitWords(command)[1]}`.trim() },
-  'dns-error': { reach: 'lookups', text: () => 'no DNS' },
-  pause: { reach: 'requests', actsOnProcess: true, text: () => 'paused' },
-  slow: { reach: 'containers', actsOnProcess: true, text: (size) => `${size} slower` },
-  'memory-leak': { reach: 'containers', actsOnProcess: true, text: () => 'leaking' },
+  latency: { reach: 'packets' },
+  loss: { reach: 'packets' },
+  partition: { reach: 'packets' },
+  'http-error': { reach: 'requests' },
+  'dns-error': { reach: 'lookups' },
+  pause: { reach: 'requests', actsOnProcess: true },
+  slow: { reach: 'containers', actsOnProcess: true },
+  'memory-leak': { reach: 'containers', actsOnProcess: true },
 };
 
 export function faultMarksOf(world: World): FaultMark[] {
@@ -62,7 +61,7 @@ function markOf(
   const pods = scope === undefined ? targets.flatMap((target) => podsRunning(world, target)) : uidsOf(scope.target);
   if (scope === undefined && pods.length === 0) return undefined;
   return {
-    ...{ id, icon, pods, reach: kind.reach, text: kind.text(size, command) },
+    ...{ id, icon, pods, reach: kind.reach, text: shortText({ fault, size, command }) },
     object: scope === undefined || scope.target.kind === 'labels' ? undefined : keyOf(scope.target),
     sparesPods: scope?.target.kind === 'Service' && !kind.actsOnProcess,
     callers: scope?.caller && uidsOf(scope.caller),
