@@ -34,6 +34,7 @@ export function forkRun(parent: Run, recording: Recording, at: Micros): BranchRu
   const run = runLike(parent, recording, before?.model);
   for (const mark of parent.work.marks) if (mark.at <= at) run.work.marks.push(mark);
   run.work.setUpUntil = Math.min(at - 1, parent.work.setUpUntil);
+  run.state.setState({ pileEmptyings: parent.state.getState().pileEmptyings.filter((emptying) => emptying.at <= at) });
   if (before === undefined) return { run, route: { recording, cut } };
   for (const input of recording.inputs) if (input.at < cut) run.work.hear({ input });
   run.terminals.copyOutput(parent.terminals, cut);

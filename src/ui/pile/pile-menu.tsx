@@ -1,0 +1,86 @@
+import * as Menu from '@radix-ui/react-dropdown-menu';
+import { useRef, type ReactNode } from 'react';
+import { mark } from '../../observe/selectors/time-text.ts';
+import menu from '../commands/commands.module.css';
+import { tell } from '../session/messages.ts';
+import type { Run } from '../session/run.ts';
+import { useRun } from '../session/use-run.ts';
+import { ask } from '../widgets/panes/ask.ts';
+import { countText, incidentsOf, requestOf, visitTotals, type Batch } from './damage.ts';
+import css from './pile.module.css';
+
+interface Props {
+  readonly summary: string;
+  readonly batches: readonly Batch[];
+  readonly wasEmptied: boolean;
+  readonly children: ReactNode;
+}
+
+/** The pile is one button. Its menu lists the incidents in it, newest first. */
+export function PileMenu({ summary, batches, wasEmptied, children }: Props): ReactNode {
+  const run = useRun();
+  const trigger = useRef<HTMLButtonElement>(null);
+  const chosen = useRef<Batch>(undefined);
+  // The answer may take the focus, so it opens after the menu has given the focus back.
+  const answer = (event: Event): void => {
+    const incident = chosen.current;
+    chosen.current = undefined;
+    if (incident === undefined) return;
+    event.preventDefault();
+    trigger.current?.focus();
+    askWhy(run, incident);
+  };
+  return (
+    <Menu.Root modal={false}>
+      <Menu.Trigger ref={trigger} className={`${css.pile} nodrag nopan`} aria-label={`Pile of requests: ${summary}`}>
+        {children}
+      </Menu.Trigger>
+      <Menu.Portal>
+        <Menu.Content className={menu.menu} align="start" collisionPadding={4} loop onCloseAutoFocus={answer}>
+          <Menu.Group className={menu.group}>
+            {incidentsOf(batches)
+              .reverse()
+              .map((incident) => (
+                <Menu.Item
+                  key={`${incident.harm} ${incident.from}`}
+                  className={menu.item}
+                  onSelect={() => (chosen.current = incident)}
+                >
+                  <b>{countText(incident.harm, incident.count)}</b> {timeOf(incident)}{' '}
+                  <span className={css.why}>Why?</span>
+                </Menu.Item>
+              ))}
+            {wasEmptied && (
+              <Menu.Item className={menu.item} onSelect={() => run.state.setState({ pileEmptyings: [] })}>
+                Count from the start of the run
+              </Menu.Item>
+            )}
+            {batches.length > 0 && (
+              <Menu.Item className={menu.item} onSelect={() => empty(run)}>
+                Empty the pile
+              </Menu.Item>
+            )}
+          </Menu.Group>
+        </Menu.Content>
+      </Menu.Portal>
+    </Menu.Root>
+  );
+}
+
+function timeOf({ from, until }: Batch): string {
+  return mark(from) === mark(until) ? `at ${mark(from)}` : `from ${mark(from)} to ${mark(until)}`;
+}
+
+function askWhy(run: Run, incident: Batch): void {
+  const id = requestOf(run.trace.getState().model.history, incident)?.cause;
+  if (id === undefined) tell(run, 'These requests are too old to explain, because only the newest records are kept.');
+  else ask(run, { kind: 'request', id });
+}
+
+/** Emptying belongs to the displayed moment, so the pile is still full before it. It replaces any later emptying. */
+function empty({ state, trace, view }: Run): void {
+  const { status, model } = trace.getState();
+  const earlier = state.getState().pileEmptyings.filter(({ at }) => at < status.now);
+  state.setState({ pileEmptyings: [...earlier, { at: status.now, totals: visitTotals(model.world) }] });
+  view.getState().say('The pile is empty.');
+}
