@@ -19,12 +19,10 @@ import { useAimKeys } from './aim-keys.ts';
 import { AppRow } from './app-row.tsx';
 import css from './apps.module.css';
 import { Cards } from './cards.tsx';
-import { ControlStrip } from './control-strip.tsx';
-import { DetailsSwitch, useDetails } from './details.tsx';
+import { useDetails } from './details.tsx';
 import { useEdgeScroll } from './edge-scroll.ts';
 import { Links } from './links.tsx';
 import { MachineColumn, Zones } from './machine-column.tsx';
-import { NamespaceFilter, SystemPods } from './namespace-filter.tsx';
 import { useApps, useFailedLookup } from './use-apps.ts';
 
 /** The cluster by its applications: rows are owners, columns are machines, and traffic enters from the left. */
@@ -44,12 +42,6 @@ export function AppsView(): ReactNode {
       onPointerDown={(event) => startPodDrag(run, event)}
     >
       <Grid apps={apps} belief={belief} lookup={lookup} />
-      <div className={css.foot}>
-        <NamespaceFilter namespaces={apps.namespaces} />
-        <SystemPods namespaces={apps.namespaces} />
-        <DetailsSwitch />
-        <ControlStrip />
-      </div>
       <Consequence pane={pane} />
     </main>
   );

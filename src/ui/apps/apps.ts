@@ -22,8 +22,6 @@ export interface Apps extends Entrances {
   readonly rows: readonly Row[];
   readonly pods: readonly AppPod[];
   readonly services: readonly ServiceCard[];
-  /** Every namespace with pods or shown rows, and the number of its pods. */
-  readonly namespaces: ReadonlyMap<string, number>;
 }
 
 export interface AppsChoice {
@@ -63,9 +61,7 @@ export function appsOf(world: World, history: History, machines: readonly Machin
   const services = serviceCards(objects, rows, mayShow).filter(
     ({ namespace, key }) => isShown(namespace) || key === DNS_SERVICE,
   );
-  const namespaces = new Map(rows.flatMap(({ namespace }) => (namespace === '' ? [] : [[namespace, 0]])));
-  for (const { namespace } of all) namespaces.set(namespace, (namespaces.get(namespace) ?? 0) + 1);
-  return { objects, rows, pods, services, namespaces, ...entrancesOf({ world, objects, machines, isShown }, services) };
+  return { objects, rows, pods, services, ...entrancesOf({ world, objects, machines, isShown }, services) };
 }
 
 /** The pods as these objects describe them, whatever their machines do. */

@@ -12,18 +12,6 @@ export function useDetails(): boolean {
   return useView((view) => view.details === true) && !isVeiled;
 }
 
-export function DetailsSwitch(): ReactNode {
-  const set = useView((view) => view.set);
-  const details = useDetails();
-  if (useVeil() === 'exercise') return null;
-  return (
-    <label className={css.switch} title="Show labels, selectors, taints, tolerations and resource requests">
-      <input type="checkbox" checked={details} onChange={({ target }) => set({ details: target.checked })} />
-      Details
-    </label>
-  );
-}
-
 /** Controllers and kubelets set these. They would bury the user's own labels. */
 const AUTOMATIC = /-hash$|controller-uid$|^job-name$|^pod-template-generation$|(^|\.)kubernetes\.io\//;
 

@@ -116,6 +116,7 @@ function Entry({ command, choose }: { readonly command: Command; readonly choose
       aria-keyshortcuts={key}
       aria-describedby={description && id}
       title={hint}
+      disabled={command.isDisabled === true}
       onPointerDown={command.drag && ((event) => startDrag(event, (press) => command.drag?.(context, press)))}
       onSelect={() => choose(command)}
     >

@@ -24,6 +24,8 @@ export interface Command {
   readonly hint?: string;
   /** A second line in its menu entry. */
   readonly description?: string;
+  /** Its menu entry keeps its place, but can't be chosen now. */
+  readonly isDisabled?: boolean;
   /** Makes its menu entry a checkbox. */
   isChecked?({ page, run }: CommandContext): boolean;
   /** Users can drag it out of a menu. */

@@ -7,6 +7,7 @@ import { BrowserSlot, useBrowserAfterCommands } from '../browser/slot.tsx';
 import { Toast } from '../frame/notices.tsx';
 import { Transport } from '../frame/bar/transport.tsx';
 import { Stage } from '../frame/stage.tsx';
+import { EmbeddedToolbar } from '../frame/toolbar.tsx';
 import { HeadlineBar } from '../headline/headline-bar.tsx';
 import { Timeline } from '../timeline/timeline.tsx';
 import { tell } from '../session/messages.ts';
@@ -61,6 +62,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
       <Boundary part="The bar" area="bar">
         <Bar embedded={embedded} isReady={isReady} />
       </Boundary>
+      {showsMap && <EmbeddedToolbar />}
       {showsMap && <Stage />}
       {(view === 'why' || view === 'space-time') && (
         <Boundary part="The answer" area="map">

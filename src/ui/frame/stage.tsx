@@ -2,8 +2,8 @@ import { useRef, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useRunState, useView } from '../session/use-run.ts';
 import { useHidesCluster } from '../stores/guide.ts';
-import { OPENING } from '../examples/examples.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
+import { useAsksInStatusLine } from '../mystery/place.ts';
 import { useDoubleClick } from '../inside/open.ts';
 import { useMystery } from '../mystery/current.ts';
 import { useHasMapPreview } from '../widgets/panes/frame-store.ts';
@@ -14,10 +14,9 @@ const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsVi
 const EmptyMap = late(async () => (await import('../machines/empty-map.tsx')).EmptyMap);
 const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway);
 const TourDrawing = late(async () => (await import('../tour/drawings.tsx')).TourDrawing);
-const ExampleSteps = late(async () => (await import('../examples/example-steps.tsx')).ExampleSteps);
 const MysteryPanel = late(async () => (await import('../mystery/panel.tsx')).MysteryPanel);
 
-/** The picture of the cluster, by machines or by applications. The steps of an example stand above it. */
+/** The picture of the cluster, by machines or by applications. A mystery stands above it, unless the status line has room for the question. */
 export function Stage({
   isHidden = false,
   mapTools,
@@ -27,8 +26,8 @@ export function Stage({
   readonly isHidden?: boolean;
 }): ReactNode {
   const mode = useView((view) => view.mode);
-  const example = useView((view) => view.example);
   const mystery = useMystery();
+  const isAskedBelow = useAsksInStatusLine();
   const inside = useView((view) => view.inside?.view);
   const map = mode === 'apps' ? <AppsView /> : <ClusterMap tools={mapTools} />;
   const drawing = useView((view) => view.drawing);
@@ -47,17 +46,10 @@ export function Stage({
     );
   return (
     <div ref={stage} className={css.stage} hidden={isHidden && !isPreview} data-preview={isPreview || undefined}>
-      {mystery !== undefined && (
-        <div className={css.steps}>
+      {mystery !== undefined && !isAskedBelow && (
+        <div className={css.mystery}>
           <Boundary part="The mystery">
             <MysteryPanel key={mystery.at} fault={mystery} />
-          </Boundary>
-        </div>
-      )}
-      {mystery === undefined && example !== undefined && example.name !== OPENING.name && (
-        <div className={css.steps}>
-          <Boundary part="The list of steps">
-            <ExampleSteps {...example} />
           </Boundary>
         </div>
       )}

@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { openPanel, useFrame } from '../widgets/panes/frame-store.ts';
+import { useFrame } from '../widgets/panes/frame-store.ts';
 import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
 import { causeOf, restOf, sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
 import { NO_CLUSTER } from '../../explain/headline/local-cluster.ts';
@@ -8,10 +8,14 @@ import { leavesRoomForOutcome, useOutcome } from './use-outcome.ts';
 import { BootProgress, Invitation, PathButtons, useShowsInvitation } from './invitation.tsx';
 import { useSpoken } from './use-spoken.ts';
 import { useHasTriedOpening } from '../examples/opening.ts';
-import { skipWait } from './skip-wait.ts';
+import { HealAllButton, ProveButton, SkipButton, WhyButton } from './buttons.tsx';
+import { FittedText } from './fitted-text.tsx';
+import { useMystery } from '../mystery/current.ts';
+import { useAsksInStatusLine } from '../mystery/place.ts';
+import { ActiveFaults } from '../palette/active-faults.tsx';
+import { Boundary, late } from '../widgets/boundary.tsx';
 import { veiled } from './veiled.ts';
 import { ProofLayer } from '../proof/proof-layer.tsx';
-import { ProveButton } from '../proof/prove-button.tsx';
 import { standInCommand } from '../selectors/command-lines.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
@@ -21,6 +25,8 @@ import { useGuide, useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import type { Outcome } from '../../explain/faults/outcome.ts';
 import css from './headline-bar.module.css';
+
+const MysteryPanel = late(async () => (await import('../mystery/panel.tsx')).MysteryPanel);
 
 /** For screen readers, which know the status line's pane as "story". */
 const NEXT_STEP = 'The button for your next step is in the story pane, which F6 reaches.';
@@ -34,7 +40,7 @@ interface Props {
   readonly tools?: ReactNode;
 }
 
-/** The large sentence under the map. */
+/** The status line under the map. Its height and its buttons stay the same, whatever it says. */
 export function HeadlineBar({ children, canInvite = false, tools }: Props): ReactNode {
   const { headline, moment, read } = useHeadline();
   const hidesFaults = useVeil() === 'exercise';
@@ -46,33 +52,43 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
   const showsInvitation = useShowsInvitation(headline) && canInvite;
   const isTouring = useView((view) => view.isTouring === true);
   const isFollowing = useView((view) => view.follow !== undefined);
+  const isReplaced = isTouring || isFollowing;
   const rest = sentences(restOf(headline, moment.now), causeOf(headline));
   const text = sentences(headline.says, rest);
   return (
     <>
       <section className={css.bar} data-story={headline.topic} aria-label="story">
         <div className={css.slot}>{children}</div>
+        <div className={css.aside}>{isReplaced && <ActiveFaults />}</div>
         <div
           className={`${css.headline} ${headline.bad && !showsInvitation && !answer ? css.bad : ''}`}
           data-outcome={shown && (answer ? 'answer' : 'interim')}
         >
+          <MysteryQuestion />
           {showsInvitation ? (
             <Invitation />
           ) : (
-            <>
-              <p data-says title={text} className={headline.origin && css.long}>
-                <strong>{shown?.answer ?? headline.says}</strong>{' '}
-                {answer?.explanation ?? (shown ? sentences(headline.says, restOf(headline, moment.now)) : rest)}{' '}
-                {headline.topic === 'boot' && <BootProgress />}
-              </p>
-              <Buttons
-                headline={answer ? { ...headline, bad: false } : headline}
-                readHeadline={() => read(moment.fresh).headline}
-              />
-              {answer && <PathButtons isDue />}
-            </>
+            <FittedText data-says>
+              <strong>{shown?.answer ?? headline.says}</strong>{' '}
+              {answer?.explanation ?? (shown ? sentences(headline.says, restOf(headline, moment.now)) : rest)}{' '}
+              {headline.topic === 'boot' && <BootProgress />}
+            </FittedText>
           )}
-          {tools}
+          {!isReplaced && <ActiveFaults />}
+          {!showsInvitation && headline.image !== undefined && <StandInButton image={headline.image} />}
+          <div className={`${css.buttons} ${showsInvitation || answer ? '' : css.usual}`} data-buttons>
+            {showsInvitation || answer ? (
+              <PathButtons isAnswered={answer !== undefined} />
+            ) : (
+              <>
+                <SkipButton headline={headline} readHeadline={() => read(moment.fresh).headline} />
+                <ProveButton headline={headline} />
+              </>
+            )}
+            {!showsInvitation && <WhyButton headline={headline} />}
+            {!showsInvitation && <HealAllButton />}
+            {tools}
+          </div>
         </div>
         {isFollowing && <PresentProblem />}
       </section>
@@ -83,6 +99,29 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
       />
       <OutcomeAnnouncer outcome={isFinal ? outcome : undefined} faults={moment.history.faults.items.length} />
     </>
+  );
+}
+
+function MysteryQuestion(): ReactNode {
+  const mystery = useMystery();
+  if (!useAsksInStatusLine() || mystery === undefined) return null;
+  return (
+    <div className={css.mystery}>
+      <Boundary part="The mystery">
+        <MysteryPanel key={mystery.at} fault={mystery} />
+      </Boundary>
+    </div>
+  );
+}
+
+function StandInButton({ image }: { readonly image: string }): ReactNode {
+  const run = useRun();
+  return (
+    <div className={css.buttons}>
+      <button type="button" onClick={() => runInTerminal(run, [standInCommand(image)])}>
+        Use a stand-in
+      </button>
+    </div>
   );
 }
 
@@ -108,9 +147,11 @@ function PresentProblem(): ReactNode {
       <p>
         Meanwhile: <strong>{says}</strong>
       </p>
-      <button type="button" onClick={() => stopFollowing(run)}>
-        Show the present
-      </button>
+      <div className={css.buttons}>
+        <button type="button" onClick={() => stopFollowing(run)}>
+          Show the present
+        </button>
+      </div>
     </div>
   );
 }
@@ -155,58 +196,6 @@ function useHeadline(): Reading & { readonly read: (fresh?: Micros) => Reading }
     };
     return { ...read(), read };
   }, [trace, tick, epoch, explained, veil, hasCluster]);
-}
-
-interface ButtonsProps {
-  readonly headline: Headline;
-  readonly readHeadline: () => Headline;
-}
-
-function Buttons({ headline, readHeadline }: ButtonsProps): ReactNode {
-  const { subject, next, waits, bad, image } = headline;
-  const run = useRun();
-  const { view, playhead } = run;
-  const skipping = useRunState((state) => state.skipping);
-  const replaying = useRunState((state) => state.replaying);
-  const why = (): void => {
-    view.getState().set({ selected: subject, tab: 'why' });
-    useGuide.setState({ inspects: true });
-    openPanel('inspector', true);
-  };
-  // The button stays while it has the focus, so that the keyboard keeps its place.
-  const [focused, setFocused] = useState(false);
-  const canSkip = !replaying && (next !== undefined || waits === true);
-  return (
-    <>
-      {subject !== undefined && (
-        <button type="button" onClick={why}>
-          Why?
-        </button>
-      )}
-      {image !== undefined && (
-        <button type="button" onClick={() => runInTerminal(run, [standInCommand(image)])}>
-          Use a stand-in
-        </button>
-      )}
-      {bad && subject !== undefined && <ProveButton target={subject} />}
-      {(canSkip || skipping || focused) && (
-        <button
-          type="button"
-          className={css.skip}
-          title="Runs at full speed until something happens, for up to 10 minutes of cluster time"
-          aria-disabled={!canSkip && !skipping}
-          onFocus={({ target }) => setFocused(target.matches(':focus-visible'))}
-          onBlur={() => setFocused(false)}
-          onClick={() => {
-            if (skipping) void playhead.stopSkip();
-            else if (canSkip) void skipWait(run, headline, readHeadline);
-          }}
-        >
-          {skipping ? 'Stop skipping' : 'Skip the wait'}
-        </button>
-      )}
-    </>
-  );
 }
 
 function Announcer({ id, text }: { readonly id: string; readonly text: string }): ReactNode {

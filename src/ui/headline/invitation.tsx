@@ -14,6 +14,7 @@ import { nodeMachines } from '../session/node-machines.ts';
 import { useRun, useRunState, useView } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
+import { FittedText } from './fitted-text.tsx';
 import css from './headline-bar.module.css';
 
 const NextStepButton = late(async () => (await import('../lessons/next-step-button.tsx')).NextStepButton);
@@ -34,7 +35,6 @@ export function useShowsInvitation(headline: Headline): boolean {
 /** The first thing that a newcomer is asked to do. */
 export function Invitation(): ReactNode {
   const isReady = useView((view) => view.example?.isReady === true);
-  const isReturning = useIsReturning();
   const isPhone = useIsPhone();
   const [usesKeyboard, setUsesKeyboard] = useState(false);
   useEffect(() => {
@@ -52,7 +52,7 @@ export function Invitation(): ReactNode {
   }, [isReady]);
   return (
     <section className={css.invitation} aria-label="example" aria-busy={!isReady}>
-      <p aria-live="polite">
+      <FittedText aria-live="polite">
         {isReady ? (
           <>
             This cluster serves a shop.{' '}
@@ -69,17 +69,17 @@ export function Invitation(): ReactNode {
             A whole Kubernetes cluster is starting in this tab to run a small shop. <BootProgress />
           </>
         )}
-      </p>
-      <PathButtons isDue={isReturning} />
+      </FittedText>
     </section>
   );
 }
 
-/** The next step on the path, and the ways to leave it. `isDue` makes that step the main button. */
-export function PathButtons({ isDue }: { readonly isDue: boolean }): ReactNode {
+/** The next step on the path, and the ways to leave it. That step is the main button once the opening's question is answered, or on a later visit. */
+export function PathButtons({ isAnswered }: { readonly isAnswered: boolean }): ReactNode {
   const set = useView((view) => view.set);
   const isFirstScreen = useIsFirstScreen();
   const isReturning = useIsReturning();
+  const isDue = isAnswered || isReturning;
   const className = isDue ? css.main : undefined;
   return (
     <>

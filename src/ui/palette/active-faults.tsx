@@ -5,10 +5,10 @@ import { useWorld } from '../session/use-world.ts';
 import { useGuide } from '../stores/guide.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 
-const FaultChips = late(async () => (await import('./fault-chips.tsx')).FaultChips);
+const UnseenFaults = late(async () => (await import('./unseen-faults.tsx')).UnseenFaults);
 const RemovedParts = late(async () => (await import('../builder/removed-parts.tsx')).RemovedParts);
 
-/** The faults that last and the parts that were removed. A click reverses one. */
+/** The status line's list of the faults and removed parts that the picture doesn't show. */
 export function ActiveFaults(): ReactNode {
   const isIntact = useWorld('faults').faults.size === 0;
   const isUntouched = useIsUntouched();
@@ -21,7 +21,7 @@ export function ActiveFaults(): ReactNode {
   if (isVeiled || (isUntouched && isIntact)) return null;
   return (
     <Boundary part="The list of faults">
-      <RemovedParts>{(putBacks) => <FaultChips putBacks={putBacks} />}</RemovedParts>
+      <RemovedParts>{(putBacks) => <UnseenFaults putBacks={putBacks} />}</RemovedParts>
     </Boundary>
   );
 }

@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react';
 import { Icon } from '../base/icons.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
-import { CommandMenu } from '../commands/command-menu.tsx';
+import { CommandMenu, type MenuSection } from '../commands/command-menu.tsx';
 import { useIsFirstScreen } from '../examples/opening.ts';
 import { commonFaults, FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import { useIsPhone, useMediaQuery } from '../widgets/panes/phone.ts';
-import { ActiveFaults } from './active-faults.tsx';
 import { disarm, startFaultDrag } from './fault-drag.ts';
 import { faultSections } from './fault-menu.ts';
 import { ADD_COMMANDS, faultCommand, showAllFaults, useShowsAllFaults } from './palette-commands.ts';
@@ -14,8 +13,16 @@ import css from './palette.module.css';
 import { SURPRISES } from './surprises.ts';
 
 /** A narrow toolbar hides some of its buttons. */
-const isInToolbar = (name: string): boolean =>
-  (document.querySelector(`[data-fault="${name}"]`)?.getClientRects().length ?? 0) > 0;
+const isShown = (selector: string): boolean => (document.querySelector(selector)?.getClientRects().length ?? 0) > 0;
+const isInToolbar = (name: string): boolean => isShown(`[data-fault="${name}"]`);
+
+const ADD_WITHOUT_BUTTON: MenuSection = {
+  heading: 'Add',
+  commands: ADD_COMMANDS.map((command) => ({
+    ...command,
+    applies: (context) => !isShown(`.${css.add}`) && command.applies?.(context) !== false,
+  })),
+};
 
 /** The right part of the picture's toolbar. Users drag a fault onto its target, or click it and then the target. */
 export function FaultTools(): ReactNode {
@@ -29,40 +36,36 @@ export function FaultTools(): ReactNode {
   const common = commonFaults(mode);
   const rare = showsAll ? FAULTS.filter((fault) => !common.includes(fault)) : [];
   const shown = isPhone ? [] : [...common, ...rare];
-  const last = isPhone ? { heading: 'Add', commands: ADD_COMMANDS } : [showAllFaults(!showsAll)];
   return (
-    <>
-      <ActiveFaults />
-      <div
-        className={css.tools}
-        role="group"
-        aria-label="faults"
-        data-wraps={shown.length > common.length || undefined}
+    <div className={css.tools} role="group" aria-label="faults" data-wraps={shown.length > common.length || undefined}>
+      {hasHint && <span className={css.hint}>Drag a fault</span>}
+      {shown.map((fault) => (
+        <FaultButton key={fault.name} fault={fault} />
+      ))}
+      <CommandMenu
+        label="More faults"
+        className={css.pill}
+        isWide
+        note={
+          isTouch
+            ? 'Hold a fault to drag it, or tap it and then its target.'
+            : 'Drag a fault onto its target, or click it and then the target.'
+        }
+        groups={[
+          ...faultSections(mode, isInToolbar),
+          { heading: 'Let Kubarium choose', commands: SURPRISES },
+          ADD_WITHOUT_BUTTON,
+          isPhone ? [] : [showAllFaults(!showsAll)],
+        ]}
       >
-        {hasHint && <span className={css.hint}>Drag a fault</span>}
-        {shown.map((fault) => (
-          <FaultButton key={fault.name} fault={fault} />
-        ))}
-        <CommandMenu
-          label="More faults"
-          className={css.pill}
-          isWide
-          note={
-            isTouch
-              ? 'Hold a fault to drag it, or tap it and then its target.'
-              : 'Drag a fault onto its target, or click it and then the target.'
-          }
-          groups={[...faultSections(mode, isInToolbar), { heading: 'Let Kubarium choose', commands: SURPRISES }, last]}
-        >
-          {isPhone ? 'Faults' : 'More'}
+        {isPhone ? 'Faults' : 'More'}
+      </CommandMenu>
+      {!isPhone && (
+        <CommandMenu label="Add" className={`${css.pill} ${css.add}`} groups={[ADD_COMMANDS]}>
+          Add
         </CommandMenu>
-        {!isPhone && (
-          <CommandMenu label="Add" className={`${css.pill} ${css.add}`} groups={[ADD_COMMANDS]}>
-            Add
-          </CommandMenu>
-        )}
-      </div>
-    </>
+      )}
+    </div>
   );
 }
 

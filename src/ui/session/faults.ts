@@ -18,7 +18,7 @@ export interface FaultResult {
   readonly hasSummary?: boolean;
 }
 
-/** The toolbar is on the page, so a fault that lasts gets a chip. */
+/** The status line is on the page, so a fault that lasts gets a chip there or on its victim. */
 export const useHasChips = create<boolean>()(() => false);
 
 /** All faults and heals use this function. `command`: the words after `fault`. */

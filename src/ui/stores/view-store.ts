@@ -55,14 +55,22 @@ export type TourDrawing =
 /** The part of the dead worker's story that a slide is about, in the order of time. */
 export type LostNodeFocus = 'heartbeats' | 'endpoints' | 'taint' | 'replacement';
 
+/** The example whose steps the page offers. */
+export interface OpenExample {
+  readonly name: string;
+  /** Its set-up has ended. */
+  readonly isReady: boolean;
+  /** The index of the step to try next. */
+  readonly step?: number;
+}
+
 export interface ViewState {
   readonly mode: Mode;
   /** The cutaway that takes the place of the map. Setting `mode` closes it. */
   readonly inside?: Inside | undefined;
   /** The namespaces that the user has shown or hidden in the Apps view. */
   readonly namespaces: Readonly<Record<string, boolean>>;
-  /** The example whose steps the page offers. `isReady`: its set-up has ended. */
-  readonly example?: { readonly name: string; readonly isReady: boolean } | undefined;
+  readonly example?: OpenExample | undefined;
   /** The mystery that began at this time has been revealed. `guess`: the command of the user's answer, unless they gave up. */
   readonly solved?: { readonly at: number; readonly guess?: string | undefined; readonly isClosed?: true };
   /** The address's parameters started the mystery that began at this time. */

@@ -11,6 +11,7 @@ import { FILES, SHOW_RECORDS } from '../dock/dock-commands.ts';
 import { FullScreenButton } from '../../widgets/full-screen.tsx';
 import { BAR_COMMANDS, CONNECT, MENU_COMMANDS, themeCommand } from './bar-commands.ts';
 import css from './bar.module.css';
+import { ControlPlaneAlert } from './control-plane-alert.tsx';
 import { LayoutSwitch } from './switches.tsx';
 import { Transport } from './transport.tsx';
 
@@ -32,6 +33,7 @@ export function Bar(): ReactNode {
       </div>
       <Transport />
       <div className={`${css.side} ${css.words}`}>
+        <ControlPlaneAlert />
         <FailedChecks />
         <span className={css.threads}>
           <Version />

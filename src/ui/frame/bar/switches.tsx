@@ -66,7 +66,7 @@ export function BeliefSwitch(): ReactNode {
         },
         {
           value: 'belief',
-          children: `Belief${whose}`,
+          children: whose === '' ? 'Belief' : <small>Belief{whose}</small>,
           title: "The selected component's view of the cluster, which may be stale",
           'aria-keyshortcuts': 'B',
         },

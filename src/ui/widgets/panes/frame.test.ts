@@ -21,11 +21,11 @@ const opened = (frame: object) => Object.entries(frame).flatMap(([name, { open }
 
 describe('frameOf', () => {
   test.each([PROJECTOR, { width: 64, height: 48 }, { width: 96, height: 54 }])(
-    'gives half of a window of $width × $height rem to the picture in Explore',
+    'gives 60% of a window of $width × $height rem to the picture in Explore',
     (size) => {
       const frame = frameOf(size, NO_CHOICE, EXPLORE);
-      const barsAndSentence = 7.5;
-      expect(size.height - barsAndSentence - frame.timeline.taken - frame.dock.taken).toBeGreaterThan(size.height / 2);
+      const bars = 8;
+      expect(size.height - bars - frame.timeline.taken - frame.dock.taken).toBeCloseTo(size.height * 0.6);
       expect(opened(frame)).toEqual(['timeline', 'dock', 'records']);
       expect(hasLanes(frame.timeline)).toBe(false);
     },

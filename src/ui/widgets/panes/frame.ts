@@ -66,6 +66,10 @@ export const STRIP = 1.5;
 export const TIMELINE = { line: 2.25, someLanes: 3.25, allLanes: 7.5 } as const;
 /** The tabs, 18 rows of the terminal, and its scroll bar. */
 const WORK_DOCK = 20.75;
+/** The picture's share of the height in Explore. */
+const PICTURE_SHARE = 0.6;
+/** The top bar, the toolbar and the status line, whose styles set these heights. */
+const BARS = 2.5 + 2.25 + 3.25;
 const MIN_PANE = 14;
 const MIN_TERMINAL = 34;
 /** With less room, as beside a lesson on a tablet, the browser takes the map's place. */
@@ -111,7 +115,10 @@ export function frameOf({ width, height }: Size, choice: Choice, scene: Scene): 
     (scene.hasTallPicture || isMapNarrow) && side !== 'editor'
       ? height * 0.28
       : Math.max(Math.min(WORK_DOCK, height / 2), height * 0.44);
-  const dockHeight = isWork ? workHeight : Math.max(height / (needsHeight ? 3 : 5), 9 + (height - 45) * 0.4);
+  const spare = height * (1 - PICTURE_SHARE) - BARS - TIMELINE.line;
+  // Open charts are part of the picture, and leave the terminal a fifth of the window.
+  const exploreHeight = Math.max(spare, height / (needsHeight ? 3 : 6), scene.charts === undefined ? 0 : height / 5);
+  const dockHeight = isWork ? workHeight : exploreHeight;
   const charts = Math.min(heightOfCharts(scene, isWork ? 'work' : 'explore'), height * 0.36);
   // Open charts show in every layout. In Work, the terminal gives most of their room.
   const size = Math.min(height / 2, Math.max(charts, sizes.timeline ?? 0));

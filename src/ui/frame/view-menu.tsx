@@ -1,0 +1,49 @@
+import type { ReactNode } from 'react';
+import { CommandMenu, type MenuSection } from '../commands/command-menu.tsx';
+import { showBelief } from '../machines/show-belief.ts';
+import { useView } from '../session/use-run.ts';
+import { Boundary, late } from '../widgets/boundary.tsx';
+import css from './stage.module.css';
+
+const AppOptions = late(async () => (await import('../apps/options.tsx')).AppOptions);
+
+/** The options of the picture that is shown. */
+export function ViewMenu(): ReactNode {
+  const isMachines = useView((view) => view.mode === 'machines');
+  if (useView((view) => view.inside !== undefined)) return null;
+  if (isMachines) return <Options />;
+  return (
+    <Boundary part="The view's options" loading={<Options />}>
+      <AppOptions>{(sections) => <Options sections={sections} />}</AppOptions>
+    </Boundary>
+  );
+}
+
+function Options({ sections = [] }: { readonly sections?: readonly MenuSection[] }): ReactNode {
+  const belief = useView((view) => view.belief);
+  const truths: MenuSection = {
+    commands: [
+      {
+        name: 'Reality',
+        description: 'What is actually running on the machines',
+        isChecked: () => !belief,
+        act: ({ run }) => run.view.getState().set({ belief: false }),
+      },
+      {
+        name: 'Belief',
+        description: 'What one component knows, which may be stale',
+        isChecked: () => belief,
+        act: ({ run }) => showBelief(run),
+      },
+    ],
+  };
+  return (
+    <CommandMenu
+      label={belief ? 'View options: Belief' : 'View options'}
+      className={`${css.options} ${belief ? css.believing : ''}`}
+      groups={[truths, ...sections]}
+    >
+      {belief ? 'Belief' : 'View'}
+    </CommandMenu>
+  );
+}
