@@ -1,6 +1,11 @@
 // Who calls whom, as the traffic of a run shows it.
 import type { Micros } from '../../sim/env.ts';
 
+/** The id of the party that stands for the visitors, and for the laptop's browser and curl. */
+export const VISITORS = 'visitors';
+/** The id of a host on the internet is this prefix and its name. */
+export const INTERNET = 'internet/';
+
 export interface CallGraph {
   /** The two ends of every call, in the order of their first call. */
   readonly parties: readonly Party[];
@@ -38,7 +43,10 @@ export interface Trouble {
   readonly kind: 'status' | 'timeout' | 'waiting' | 'refused' | 'reset' | 'blocked' | 'lookup' | 'slow';
   /** The share of the requests, from 0 to 1. */
   readonly share: number;
+  /** 4xx or 5xx. */
   readonly status?: number;
+  /** It was refused because the Service has no ready endpoints. */
+  readonly noEndpoints?: true;
   /** How long the caller waited. */
   readonly after?: Micros;
   /** The id of one such request, for the target `request`. */

@@ -5,6 +5,7 @@ import type { LocalCluster } from '../../api/protocols/local-cluster.ts';
 import { PAUSE_PROGRAM, shimName } from '../../sim/isolation.ts';
 import type { TraceEvent, TraceNote } from '../../sim/trace.ts';
 import { assignColour } from './colours.ts';
+import { concernsCalls, foldCalls } from './fold-calls.ts';
 import { foldRaft } from './fold-raft.ts';
 import { foldDial, foldLoad, foldVisit } from './fold-traffic.ts';
 import { forgetCluster, forgetMachine } from './local-cluster.ts';
@@ -26,8 +27,8 @@ export type Slice = 'machines' | 'raft' | 'objects' | 'pods' | 'faults' | 'belie
 
 const KEPT_ENTRIES = 2_000;
 
-/** Whether the journal keeps a record: it changes the world, or the map draws it. History keeps the packets. */
-export function belongsInJournal(event: TraceEvent): boolean {
+/** Whether the journal keeps a record: it changes the world, or the map draws it. History keeps the other packets. */
+export function belongsInJournal(event: TraceEvent, world: World): boolean {
   switch (event.kind) {
     case 'host':
     case 'machine':
@@ -39,10 +40,15 @@ export function belongsInJournal(event: TraceEvent): boolean {
     case 'drop':
     case 'load':
       return true;
+    case 'packet':
+      return concernsCalls(world.traffic, event);
+    case 'cause':
+      return event.action.by === 'visitor';
     case 'connection':
       // Probes open several connections a second, which would shorten the timeline.
       return event.state !== 'open' || event.protocol !== 'kubelet';
     case 'note':
+      if (event.note.type === 'route') return event.note.result !== 'forwarded';
       return event.note.type === 'cache' ? event.note.by === 'list' : NOTES[event.note.type] === true;
     default:
       return false;
@@ -79,6 +85,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
   instance: true,
   visitors: true,
   internet: true,
+  'lookup.failed': true,
   usage: true,
   'browser.state': true,
   'browser.loading': true,
@@ -88,6 +95,7 @@ const NOTES: { readonly [type in TraceNote['type']]?: true } = {
 /** Applies one record to the world and returns the changed part. */
 export function foldWorld(world: World, event: TraceEvent): Slice | undefined {
   if (event.at > world.now) world.now = event.at;
+  foldCalls({ world, traffic: world.traffic }, event);
   return changed(world, event);
 }
 
@@ -124,7 +132,7 @@ function changed(world: World, event: TraceEvent): Slice | undefined {
       foldLoad(world.loads, event);
       return 'traffic';
     case 'note':
-      if (event.note.type === 'route') return 'traffic';
+      if (event.note.type === 'route' || event.note.type === 'lookup.failed') return 'traffic';
       if (event.note.type.startsWith('browser.')) return 'browser';
       if (event.note.type !== 'internet') return foldNote(world, event.at, event.source, event.note);
       foldVisit(world, event, event.note);

@@ -2,6 +2,7 @@
 import { Cloud } from '../../api/protocols/cloud.ts';
 import type { Micros } from '../../sim/env.ts';
 import { residentsOf } from './residents.ts';
+import { createTraffic } from './traffic.ts';
 import { hostOf, type World } from './world.ts';
 
 /** The run began with only a laptop, and no tool has created a cluster since, or its cluster has been deleted. */
@@ -36,5 +37,6 @@ export function forgetCluster(world: World): void {
   for (const map of [entries, colours, backends, encryptedStatuses, helmOperations, calls]) map.clear();
   world.names = { nodes: new Map(), machines: new Map(), members: new Map() };
   world.dials = [];
+  world.traffic = createTraffic();
   delete world.usage;
 }

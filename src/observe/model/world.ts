@@ -7,6 +7,7 @@ import type { Isolation } from '../../sim/isolation.ts';
 import type { GroupLoad } from '../../sim/load-records.ts';
 import type { Outage } from '../../sim/faults/outage.ts';
 import type { EtcdMemberNote, KubeadmWaitNote, NodeUsage, RaftEntryNote, TraceNote } from '../../sim/trace.ts';
+import { copyTraffic, createTraffic, type Traffic } from './traffic.ts';
 
 export type { StoredObject };
 
@@ -66,6 +67,8 @@ export interface World extends Store {
   dials: readonly Dial[];
   /** The last connection from each revision of an application to each address. */
   calls: Map<string, Dial>;
+  /** Read it with `callGraphOf`. */
+  traffic: Traffic;
   /** Read them with `uplinkOf`. */
   uplinks: Map<string, Uplink>;
   /** The last measurement of metrics-server, and the time at which it is out of date. */
@@ -332,6 +335,7 @@ export function createWorld(): World {
     visits: new Map(),
     dials: [],
     calls: new Map(),
+    traffic: createTraffic(),
     uplinks: new Map(),
   };
 }
@@ -363,6 +367,7 @@ export function copyWorld(world: World): World {
     helmOperations: new Map(world.helmOperations),
     visits: new Map(world.visits),
     calls: new Map(world.calls),
+    traffic: copyTraffic(world.traffic),
     uplinks: new Map(world.uplinks),
   };
 }

@@ -52,7 +52,7 @@ export function recordsOf(source: Source, from: Micros, to: Micros): Records {
     journal,
     from,
     start: worldAt(journal, from - 1),
-    events: journal.segments.flatMap(({ events }) => within(events)),
+    events: journal.segments.flatMap(({ events }) => within(events)).filter(({ kind }) => kind !== 'packet'),
     packets: [...packets.values()].filter(({ copy }) => copy !== true).sort((a, b) => a.at - b.at),
     lanes: new Map(),
   };

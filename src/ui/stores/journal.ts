@@ -11,6 +11,7 @@ const STRIDE = 3_000;
 const MAX_SEGMENT_BYTES = BUDGETS.journal / 8;
 /** A checkpoint's reference to an entry of the world. */
 const ENTRY_BYTES = 30;
+const PACKET_BYTES = 200;
 
 interface Segment {
   readonly start: World;
@@ -42,11 +43,12 @@ export function record(journal: Journal, world: World, event: TraceEvent): void 
   }
   const kept = withoutMarkup(withoutRepeats(event, world));
   segment.events.push(kept);
-  segment.bytes += bytesOf(kept);
+  segment.bytes += kept.kind === 'packet' ? PACKET_BYTES : bytesOf(kept);
 }
 
-function bytesOfSegment({ start: { objects, processes, sandboxes, entries }, bytes }: Segment): number {
-  return bytes + ENTRY_BYTES * (objects.size + processes.size + sandboxes.size + entries.size);
+function bytesOfSegment({ start: { objects, processes, sandboxes, entries, traffic }, bytes }: Segment): number {
+  const requests = traffic.links.size + traffic.entries.size;
+  return bytes + ENTRY_BYTES * (objects.size + processes.size + sandboxes.size + entries.size + requests);
 }
 
 /** Every member applies every entry. Only the first one changes the world. */

@@ -79,8 +79,12 @@ export function modelBefore(parent: Model, cut: Micros): ModelBefore {
 /** The second of the cut is counted again from the records that the branch has. */
 function seriesBefore(parent: Series, cut: Micros, own: Pick<Model, 'world' | 'history' | 'journal'>): Series {
   const series = parent.before(cut);
-  for (const records of [...own.journal.segments.map(({ events }) => events), own.history.messages.items])
-    for (const record of records.slice(countUntil(records, series.until - 1))) series.see(record, own.world);
+  const uncounted = (records: readonly TraceEvent[]): TraceEvent[] =>
+    records.slice(countUntil(records, series.until - 1));
+  const changes = own.journal.segments
+    .flatMap(({ events }) => uncounted(events))
+    .filter(({ kind }) => kind !== 'packet');
+  for (const record of [...changes, ...uncounted(own.history.messages.items)]) series.see(record, own.world);
   return series;
 }
 

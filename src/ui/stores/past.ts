@@ -51,8 +51,17 @@ function logsOf({ journal, history }: Model): (readonly TraceEvent[])[] {
 
 /** The records after one moment, up to and with another: the journal and the packets, in the order of their time. */
 export function recordsBetween(live: Model, after: Micros, until: Micros): TraceEvent[] {
+  // The journal has the packets of calls, too.
+  const seen = new Set<string>();
+  const isNew = ({ source, seq }: TraceEvent): boolean => {
+    const key = `${source} ${seq}`;
+    if (seen.has(key)) return false;
+    seen.add(key);
+    return true;
+  };
   return logsOf(live)
     .flatMap<TraceEvent>((log) => log.slice(countUntil(log, after), countUntil(log, until)))
+    .filter((event) => event.kind !== 'packet' || isNew(event))
     .sort((a, b) => a.at - b.at);
 }
 

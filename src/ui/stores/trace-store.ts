@@ -79,7 +79,7 @@ export function foldEvent(model: Model, recorded: TraceEvent): Slice | undefined
   const event = withMemberMachines(world, shown);
   guard('The history', () => foldHistory(history, world, event));
   guard('The packet animation', () => foldFlights(model.flights, world, event, history));
-  if (belongsInJournal(event)) guard('The history view', () => record(model.journal, world, event));
+  if (belongsInJournal(event, world)) guard('The history view', () => record(model.journal, world, event));
   guard('Chart recording', () => model.series.see(event, world));
   const slice = guard('The cluster view', () => foldWorld(world, event));
   if (model.checkedUntil === undefined) guard('Invariant checking', () => model.checks.seeOne(shown));
