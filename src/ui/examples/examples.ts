@@ -41,6 +41,8 @@ export interface Example {
   readonly images?: readonly string[];
   /** Manifests on the laptop. */
   readonly files: readonly string[];
+  /** Loads the files that aren't among the laptop's samples, by their path. */
+  readonly loadFiles?: () => Promise<Readonly<Record<string, string>>>;
   /** The set-up ends when so many pods of the namespace default are Ready. */
   readonly pods: number;
   readonly visits?: Visits;
@@ -292,6 +294,26 @@ export const EXAMPLES: readonly Example[] = [
       step('Start it', 'kubectl scale deployment/payments --replicas=2'),
       stepWithPage('Restart the shop', 'kubectl rollout restart deployment/shop', ''),
       stepWithPage('Delete Redis', 'kubectl delete pods -l app=redis --wait=false', ''),
+    ],
+  },
+  {
+    name: 'boutique',
+    title: 'Online Boutique',
+    shows: 'Google’s demo shop has eleven services. Break one, and see which of the others suffer.',
+    mode: 'calls',
+    files: ['boutique.yaml'],
+    loadFiles: async () => ({ 'boutique.yaml': (await import('./boutique.ts')).BOUTIQUE_MANIFEST }),
+    pods: 12,
+    visits: {
+      key: `${PREFIX.services}default/frontend`,
+      every: 2_000,
+      paths: ['', 'product/OLJCESPC7Z', 'cart', 'cart/checkout'],
+    },
+    steps: [
+      step('Stop the ads', 'kubectl scale deployment/adservice --replicas=0'),
+      step('Stop Redis', 'kubectl scale deployment/redis-cart --replicas=0'),
+      step('Start both', 'kubectl scale deployment/adservice deployment/redis-cart --replicas=1'),
+      step('Slow the catalog', 'fault latency 1s svc/productcatalogservice for 30s'),
     ],
   },
   {

@@ -36,6 +36,7 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if (run === undefined) return;
   // An example that waits for no pod shows its point from the first one on.
   if (pods > 0) await run.control.setSpeed(HURRY);
+  for (const [path, text] of Object.entries((await example.loadFiles?.()) ?? {})) await saveFile(run, path, text);
   await typeSetUp(run, setUpCommands(example));
   const { machines } = run.state.getState();
   const hasCloud = options.topology['cloud'] === true;
@@ -56,6 +57,11 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if (stands && pages[0] !== undefined) await openBrowser(run, pages[0].url);
   if (!stands) tell(run, 'The example could not be fully set up because this cluster lacks something it needs.', true);
   if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
+}
+
+async function saveFile({ work, control }: Run, path: string, text: string): Promise<void> {
+  work.expectSetUp(inputs.file(path, text));
+  await control.file(path, text);
 }
 
 /** Waits for the visitors' first response, so that loading the browser's code doesn't delay it. */
