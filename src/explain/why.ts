@@ -149,8 +149,11 @@ export const withWorkingPart = (action: Action): Action =>
   action.by === 'terminal' ? { ...action, line: workingPart(action.line) } : action;
 
 /** `LimitRange modest`. A command that reads its manifest from standard input doesn't show what it wrote. */
-export function pipedObjectsOf({ commands }: History, { id, action }: Cause): string | undefined {
-  if (action.by !== 'terminal' || !/\s-f ?-(?!\S)/.test(action.line)) return undefined;
+export function pipedObjectsOf(history: History, { id, action }: Cause): string | undefined {
+  return action.by === 'terminal' && /\s-f ?-(?!\S)/.test(action.line) ? writtenObjectsOf(history, id) : undefined;
+}
+
+export function writtenObjectsOf({ commands }: History, id: string): string | undefined {
   const writes = commands.items.findLast((command) => command.id === id)?.writes ?? [];
   const names = writes.map(nameOf).flatMap(({ kind, name }) => (name && kind !== 'IPAddress' ? `${kind} ${name}` : []));
   return listed([...new Set(names)], 2) || undefined;

@@ -25,6 +25,8 @@ export interface Headline {
   readonly subject?: Target | undefined;
   /** The action that the evidence leads to. */
   readonly origin?: Origin | undefined;
+  /** `says` already tells what was done to the subject, as in "worker-2 is off". */
+  readonly namesFault?: boolean;
   /** The state will change without user action, but the time is unknown. */
   readonly waits?: boolean;
   /** An image that the simulated registry lacks. */
@@ -82,7 +84,7 @@ export function restOf({ next, more, image }: Headline, now: Micros): string {
   return sentences(`${next.text} ${left > 0 ? `in ${about}${countdown(left)}` : 'any moment now'}.`, more);
 }
 
-/** `Cause: kubectl patch service web … (at 0:42).` */
+/** `Cause: kubectl patch service web … (at 0:42).` The checks of explanations read this form, and users that of `becauseOf`. */
 export const causeOf = ({ origin }: Headline): string | undefined => origin && `Cause: ${originText(origin)}.`;
 
 export function sentences(...parts: readonly (string | false | undefined)[]): string {

@@ -90,6 +90,12 @@ function reasonText(world: World, found: Obstacle): string {
   }
 }
 
+/** Whether `reasonText` says what a fault did, rather than only its effect. */
+function namesFault(world: World, found: Obstacle | undefined): boolean {
+  if (found?.kind === 'machine' || found?.kind === 'cut') return stateOf(world, found.host) !== 'not reporting';
+  return found?.kind === 'zone';
+}
+
 function ofUndetectedFailure(moment: Moment, names: readonly string[]): Headline[] {
   const { world } = moment;
   const [node] = names.toSorted((a, b) => renewedAt(world, a) - renewedAt(world, b));
@@ -119,6 +125,7 @@ function ofUndetectedFailure(moment: Moment, names: readonly string[]): Headline
       rank: found.kind === 'zone' ? Rank.controlPlane : Rank.machine,
       bad: true,
       says: `${reason}, but the cluster ${belief}.`,
+      namesFault: namesFault(world, found) && (isOne || hosts.every((name) => stateOf(world, name) === state)),
       next: at === undefined ? undefined : { text, at, margin: 7 * SECOND },
       more: failedVisits(moment),
       subject: { kind: 'machine', host },
@@ -154,8 +161,9 @@ function notReadyText(world: World, node: string, found: Obstacle | undefined): 
 function ofNotReady(moment: Moment, node: string): Headline {
   const { world, now } = moment;
   const host = machineOf(world, node);
-  const base = { rank: Rank.machine, bad: true, subject: { kind: 'machine', host } } as const;
   const found = diagnoseMachine(moment, host);
+  const subject = { kind: 'machine', host } as const;
+  const base = { rank: Rank.machine, bad: true, subject, namesFault: namesFault(world, found) };
   const isNew = now - (world.objects.get(PREFIX.nodes + node)?.createdAt ?? 0) < 60 * SECOND;
   const isHealed = found?.kind === 'silent' && found.causes.length > 0;
   if (
@@ -198,6 +206,7 @@ function afterEviction(
     }
     return {
       topic: 'pod-held',
+      namesFault: false,
       says: `${name} can't be replaced until ${node} confirms that it has stopped.`,
       more: `Its ${controllerOf(held)?.kind ?? ''} won't risk a duplicate Pod. Bring ${node} back, or mark it out of service.`,
       subject: { kind: 'object', key: `${PREFIX.pods}${namespace}/${name}` },

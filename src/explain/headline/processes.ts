@@ -57,7 +57,17 @@ function killedService({ world, history, now, fresh }: Moment): Headline[] {
     ];
   if (state !== 'exited' || since !== at || now - at > RESTART_DELAY) return [];
   const more = `${why} systemd normally restarts it within seconds.`;
-  return [{ ...common, rank: Rank.news, bad: true, says: `${program} on ${host} was killed.`, more, waits: true }];
+  return [
+    {
+      ...common,
+      rank: Rank.news,
+      bad: true,
+      says: `${program} on ${host} was killed.`,
+      namesFault: true,
+      more,
+      waits: true,
+    },
+  ];
 }
 
 function lastKill(world: World, history: History, now: Micros): { at: Micros; process: ProcessState } | undefined {

@@ -1,3 +1,4 @@
+import type { Action } from '../../sim/action.ts';
 import type { Effect } from '../../proof/effect.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { History } from '../../observe/model/history.ts';
@@ -57,10 +58,13 @@ export interface Origin {
   readonly at: Micros;
   /** `you powered off worker-2` */
   readonly text: string;
+  readonly action: Action;
   /** The working part of the typed line, or the fault's command. */
   readonly command: string;
   /** What the command wrote or broke, if its text doesn't show that. */
   readonly objects?: string;
+  /** The objects that a typed line wrote. */
+  readonly wrote?: string;
   /** What the command did, for when it is too long to quote. */
   readonly summary?: string;
   /** Shown in place of `command`, which only led to this fault: it started the chaos monkey, or had another size. */

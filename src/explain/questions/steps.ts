@@ -3,7 +3,6 @@ import { isPerson, sentenceOf, textOf } from '../../sim/action.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { monkeyOf } from '../../sim/faults/monkey-id.ts';
 import { scopeName } from '../../sim/faults/pod-target.ts';
-import { CONTAINER_ID } from '../../observe/model/shown-names.ts';
 import { chainOf, type History } from '../../observe/model/history.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { FaultSpan } from '../../observe/model/spans.ts';
@@ -12,7 +11,15 @@ import type { Cause, Revision } from '../../observe/model/world.ts';
 import { changeText } from '../../observe/selectors/change-text.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { visitLine } from '../../proof/visit-line.ts';
-import { isDuplicateInput, nameOf, pipedObjectsOf, stepOf, withWorkingPart, type Step } from '../why.ts';
+import {
+  isDuplicateInput,
+  nameOf,
+  pipedObjectsOf,
+  stepOf,
+  withWorkingPart,
+  writtenObjectsOf,
+  type Step,
+} from '../why.ts';
 import type { Finding, Origin } from './question.ts';
 
 /** An API server gives up on a write long before this. */
@@ -99,19 +106,22 @@ export function originAt(history: History, cause: Cause): Origin {
   const summary = killed || (fault && faultSummary(fault));
   const label = monkey === undefined ? fault !== first && fault?.command : 'the chaos monkey';
   const objects = monkey === undefined ? pipedObjectsOf(history, cause) : fault?.text;
+  const wrote = action.by === 'terminal' ? writtenObjectsOf(history, id) : undefined;
   return {
     at,
     text: textOf(action),
+    action,
     command,
+    ...(wrote && { wrote }),
     ...(objects && { objects }),
     ...(summary && { summary }),
     ...(label && { label }),
   };
 }
 
-function faultSummary({ fault, size, scope, targets, text }: FaultSpan): string | undefined {
+function faultSummary({ fault, size, scope, text }: FaultSpan): string {
   if (scope !== undefined) return [fault, size, scopeName(scope)].filter(Boolean).join(' ');
-  return targets.some((target) => CONTAINER_ID.test(target)) ? text : undefined;
+  return text;
 }
 
 const MAX_COMMAND = 44;

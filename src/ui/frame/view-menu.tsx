@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { CommandMenu, type MenuSection } from '../commands/command-menu.tsx';
+import { useIsFirstScreen } from '../examples/opening.ts';
 import { showBelief } from '../machines/show-belief.ts';
 import { useView } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
@@ -10,8 +11,10 @@ const AppOptions = late(async () => (await import('../apps/options.tsx')).AppOpt
 /** The options of the picture that is shown. */
 export function ViewMenu(): ReactNode {
   const isMachines = useView((view) => view.mode === 'machines');
+  // Nothing has failed yet, so Belief would look the same.
+  const isFirstScreen = useIsFirstScreen();
   if (useView((view) => view.inside !== undefined)) return null;
-  if (isMachines) return <Options />;
+  if (isMachines) return !isFirstScreen && <Options />;
   return (
     <Boundary part="The view's options" loading={<Options />}>
       <AppOptions>{(sections) => <Options sections={sections} />}</AppOptions>

@@ -2,7 +2,9 @@ import { useMemo, useState, type ReactNode } from 'react';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { useFrame } from '../widgets/panes/frame-store.ts';
 import { freshAt, headlineOf, headlineOfTarget } from '../../explain/headline/index.ts';
-import { causeOf, restOf, sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
+import { becauseOf } from '../../explain/headline/because.ts';
+import { visitsText } from '../../explain/headline/visits.ts';
+import { restOf, sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
 import { NO_CLUSTER } from '../../explain/headline/local-cluster.ts';
 import { leavesRoomForOutcome, useOutcome } from './use-outcome.ts';
 import { BootProgress, Invitation, PathButtons, useShowsInvitation } from './invitation.tsx';
@@ -53,7 +55,7 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
   const isTouring = useView((view) => view.isTouring === true);
   const isFollowing = useView((view) => view.follow !== undefined);
   const isReplaced = isTouring || isFollowing;
-  const rest = sentences(restOf(headline, moment.now), causeOf(headline));
+  const rest = sentences(restOf(headline, moment.now), becauseOf(headline));
   const text = sentences(headline.says, rest);
   return (
     <>
@@ -70,23 +72,28 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
           ) : (
             <FittedText data-says>
               <strong>{shown?.answer ?? headline.says}</strong>{' '}
-              {answer?.explanation ?? (shown ? sentences(headline.says, restOf(headline, moment.now)) : rest)}{' '}
+              {answer?.explanation ?? (shown ? afterAnswer(headline, moment) : rest)}{' '}
               {headline.topic === 'boot' && <BootProgress />}
             </FittedText>
           )}
           {!isReplaced && <ActiveFaults />}
           {!showsInvitation && headline.image !== undefined && <StandInButton image={headline.image} />}
-          <div className={`${css.buttons} ${showsInvitation || answer ? '' : css.usual}`} data-buttons>
-            {showsInvitation || answer ? (
-              <PathButtons isAnswered={answer !== undefined} />
+          {answer && (
+            <div className={`${css.buttons} ${css.path}`} data-buttons>
+              <PathButtons isAnswered />
+            </div>
+          )}
+          <div className={`${css.buttons} ${showsInvitation ? '' : css.usual}`} data-buttons>
+            {showsInvitation ? (
+              <PathButtons isAnswered={false} />
             ) : (
               <>
                 <SkipButton headline={headline} readHeadline={() => read(moment.fresh).headline} />
-                <ProveButton headline={headline} />
+                <ProveButton headline={answer ? { ...headline, bad: false } : headline} />
+                <WhyButton headline={headline} />
+                <HealAllButton />
               </>
             )}
-            {!showsInvitation && <WhyButton headline={headline} />}
-            {!showsInvitation && <HealAllButton />}
             {tools}
           </div>
         </div>
@@ -100,6 +107,12 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
       <OutcomeAnnouncer outcome={isFinal ? outcome : undefined} faults={moment.history.faults.items.length} />
     </>
   );
+}
+
+/** The opening's answer has already counted the requests. */
+function afterAnswer(headline: Headline, moment: Moment): string {
+  const more = headline.more === visitsText(moment) ? undefined : headline.more;
+  return sentences(headline.says, restOf({ ...headline, more }, moment.now));
 }
 
 function MysteryQuestion(): ReactNode {

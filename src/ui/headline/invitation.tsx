@@ -92,11 +92,15 @@ export function PathButtons({ isAnswered }: { readonly isAnswered: boolean }): R
         <CommandButton className={className} command={TAKE_TOUR} />
       )}
       <CommandButton className={isDue ? css.quiet : undefined} command={BUILD} />
-      {!isFirstScreen && (
-        <button type="button" aria-label="Close the invitation" onClick={() => set({ example: undefined })}>
-          <Icon name="close" />
-        </button>
-      )}
+      <button
+        type="button"
+        className={`${css.quiet} ${css.close}`}
+        style={{ visibility: isFirstScreen ? 'hidden' : undefined }}
+        aria-label="Close the invitation"
+        onClick={() => set({ example: undefined })}
+      >
+        <Icon name="close" />
+      </button>
     </>
   );
 }

@@ -155,7 +155,9 @@ describe('the flags of the timeline', () => {
     const model = recorded([{ key: '/registry/configmaps/a/mine', value: {}, line }]);
     const action = { by: 'terminal', line: 'kubectl get pods' } as const;
     foldEvent(model, { at: 99, source: 'laptop/terminal', seq: 99, kind: 'cause', id: 'reads', action });
-    expect(flagsOf(model.history)).toEqual([{ at: 0, kind: 'command', text: 'create configmap mine' }]);
+    expect(flagsOf(model.history)).toEqual([
+      { at: 0, kind: 'command', text: 'create configmap mine', brief: 'create' },
+    ]);
   });
 
   it('never cover each other, and faults keep their words', () => {

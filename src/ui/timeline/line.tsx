@@ -1,11 +1,12 @@
 import { memo, type ReactNode } from 'react';
 import { WRITE_BUCKET } from '../../observe/model/history.ts';
-import { flagsOf, placeFlags, type PlacedFlag } from './timeline-flags.ts';
+import { flagsOf, labelThatFits, placeFlags, type PlacedFlag } from './timeline-flags.ts';
 import { visitBars } from './timeline-lanes.ts';
 import { ComponentIcon } from '../base/icons.tsx';
 import { useIsFirstScreen } from '../examples/opening.ts';
 import { useRun } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
+import { useCharacters } from './use-characters.ts';
 import css from './timeline.module.css';
 
 export const percent = (at: number, end: number): string => `${((at / end) * 100).toFixed(3)}%`;
@@ -50,15 +51,20 @@ export const Line = memo(function Line({ end }: { readonly end: number; readonly
 });
 
 export function Flags({ flags, end }: { readonly flags: readonly PlacedFlag[]; readonly end: number }): ReactNode {
-  return flags.map(({ at, kind, text, room, program }) => (
-    <span
-      key={`${at} ${text}`}
-      className={css.flag}
-      data-kind={kind}
-      style={{ left: percent(at, end), maxWidth: percent(room, end) }}
-    >
-      {program !== undefined && <ComponentIcon program={program} />}
-      {room > 0 && text}
-    </span>
-  ));
+  const [width, measure] = useCharacters();
+  return (
+    <div ref={measure} className={css.flags}>
+      {flags.map((flag) => (
+        <span
+          key={`${flag.at} ${flag.text}`}
+          className={css.flag}
+          data-kind={flag.kind}
+          style={{ left: percent(flag.at, end) }}
+        >
+          {flag.program !== undefined && <ComponentIcon program={flag.program} />}
+          {labelThatFits(flag, end, width)}
+        </span>
+      ))}
+    </div>
+  );
 }

@@ -17,12 +17,11 @@ export function PastNote(): ReactNode {
   return (
     <div className={css.past} role="group" aria-label="the past">
       <span
-        data-optional
         title={`${paused ? 'The live cluster is paused.' : 'The live cluster is still running.'}${packets ? '' : ' Packets from this moment are no longer stored.'}`}
       >
-        {replaying && 'replaying, '}
+        {replaying && <span data-optional>replaying, </span>}
         {behind} ago
-        {!packets && ' · no packets'}
+        {!packets && <span data-optional> · no packets</span>}
       </span>
       <button type="button" onClick={run.playhead.backToNow} aria-keyshortcuts="Escape">
         Back to now

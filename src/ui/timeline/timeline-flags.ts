@@ -5,6 +5,7 @@ import type { Micros } from '../../sim/env.ts';
 import { monkeyOf } from '../../sim/faults/monkey-id.ts';
 import type { Command } from '../../observe/model/commands.ts';
 import type { History } from '../../observe/model/history.ts';
+import { shortText } from '../selectors/fault-text.ts';
 import { faultLabel } from './timeline-lanes.ts';
 
 /** A moment that the timeline marks. */
@@ -12,6 +13,8 @@ export interface Flag {
   readonly at: Micros;
   readonly kind: 'fault' | 'command' | 'notice';
   readonly text: string;
+  /** Stands in for a text that finds no room. */
+  readonly brief?: string;
   /** The component that it concerns. */
   readonly program?: string | undefined;
 }
@@ -44,7 +47,13 @@ function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
     const { id, at, until, healed, resized, command, scope } = span;
     const program = scope === undefined && span.fault !== 'monkey' ? /\/([\w-]+)/.exec(command)?.[1] : undefined;
     // A monkey's first fault comes at the same instant, and is the one that gets the room.
-    const injected: Flag = { at, kind: span.fault === 'monkey' ? 'command' : 'fault', text: faultLabel(span), program };
+    const injected: Flag = {
+      at,
+      kind: span.fault === 'monkey' ? 'command' : 'fault',
+      text: faultLabel(span),
+      brief: shortText(span),
+      program,
+    };
     // A monkey heals each of its faults, so those flags would only take room from the next fault.
     if (healed === undefined || until === undefined || resized || monkeyOf(id) !== undefined) return [injected];
     return [injected, { at: until, kind: 'command', text: span.fault === 'monkey' ? 'monkey stopped' : 'healed' }];
@@ -55,7 +64,10 @@ function faultFlags({ faults }: Pick<History, 'faults'>): Flag[] {
 function commandFlags({ commands }: Pick<History, 'commands'>): Flag[] {
   return commands.items
     .filter(({ writes }) => writes.length > 0)
-    .map((command) => ({ at: command.at, kind: 'command', text: commandText(command) }));
+    .map((command) => {
+      const text = commandText(command);
+      return { at: command.at, kind: 'command', text, brief: text.split(' ')[0] ?? text };
+    });
 }
 
 /** These often come before the verb, and their values would take its place. */
@@ -77,6 +89,16 @@ export function commandText({ action }: Command): string {
     .join(' ');
 }
 
+/** A label is never cut. `width`: the characters that fit on the whole line. */
+export function labelThatFits(
+  { text, brief = text, room }: PlacedFlag,
+  end: Micros,
+  width: number,
+): string | undefined {
+  return [text, brief].find(({ length }) => length + MARK_CHARACTERS <= (room / end) * width);
+}
+
+const MARK_CHARACTERS = 2;
 /** Shares of the line's width. */
 const MARK = 0.01;
 const WORD = 0.05;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { addVisits, countOfVisit, createHistory } from '../../observe/model/history.ts';
-import { flagsOf } from './timeline-flags.ts';
+import { flagsOf, labelThatFits } from './timeline-flags.ts';
 import { shortText, visitBars, visitsNear } from './timeline-lanes.ts';
 
 const CONTAINER = `cp-1/${'8b'.repeat(32)}`;
@@ -41,6 +41,15 @@ it('flags a resize and each fault of a monkey, but not their heals', () => {
     'latency 3s etcd',
   ]);
   expect(flags.filter(({ program }) => program !== undefined)).toEqual([]);
+});
+
+it('labels a flag with its whole text, a brief one or nothing', () => {
+  const flag = { at: 0, kind: 'command', text: 'apply -f storefront/shop.yaml', brief: 'apply' } as const;
+  expect([40, 12, 4].map((room) => labelThatFits({ ...flag, room }, 100, 100))).toEqual([
+    flag.text,
+    'apply',
+    undefined,
+  ]);
 });
 
 it('does not show a 4xx response as served', () => {

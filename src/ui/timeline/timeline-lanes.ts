@@ -42,25 +42,21 @@ export interface Lanes {
   readonly visits: readonly ({ readonly x: number } & VisitCount)[];
 }
 
-export function lanesOf(history: History, now: Micros, end: Micros): Lanes {
+/** `width`: the characters that fit on a lane. */
+export function lanesOf(history: History, now: Micros, end: Micros, width: number): Lanes {
   return {
-    faults: history.faults.items.map((span) => {
+    faults: history.faults.items.map((span, i, all) => {
       const until = span.until ?? now;
       const verb = span.command.split(/\s/)[0] ?? '';
       const text = faultLabel(span);
-      return { id: span.id, at: span.at, until, verb, text, roomy: ((until - span.at) / end) * 180 > text.length };
+      // A later fault is drawn over this one.
+      const room = Math.min(until, all[i + 1]?.at ?? until) - span.at;
+      return { id: span.id, at: span.at, until, verb, text, roomy: (room / end) * width > text.length + 3 };
     }),
     elections: history.elections.items.map((span) => {
       const until = span.until ?? now;
-      const share = (until - span.at) / end;
-      const label =
-        share > 0.1
-          ? `term ${span.term}, ${span.host}`
-          : share > 0.035
-            ? `${span.term} ${span.host}`
-            : share > 0.01
-              ? String(span.term)
-              : '';
+      const labels = [`term ${span.term}, ${span.host}`, `${span.term} ${span.host}`, String(span.term)];
+      const label = labels.find(({ length }) => length + 2 <= ((until - span.at) / end) * width) ?? '';
       return { at: span.at, until, term: span.term, host: span.host, label };
     }),
     writes: writeBars(history, end),

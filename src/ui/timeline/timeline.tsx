@@ -11,6 +11,7 @@ import { isPast } from '../stores/trace-store.ts';
 import { useSlowNow } from '../session/use-world.ts';
 import { Line, percent } from './line.tsx';
 import css from './timeline.module.css';
+import { useCharacters } from './use-characters.ts';
 import { toggleCharts } from './toggle-charts.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 
@@ -99,12 +100,14 @@ const TERM = [css.t0, css.t1, css.t2, css.t3];
 export const Lanes = memo(function Lanes({ end }: { readonly end: number; readonly second: number }): ReactNode {
   const run = useRun();
   const { model, status } = run.trace.getState().live;
-  const lanes = lanesOf(model.history, status.now, end);
+  const [width, measure] = useCharacters();
+  const lanes = lanesOf(model.history, status.now, end, width);
   const faults = useVeil() === 'exercise' ? [] : lanes.faults;
   const areas = phaseAreas(model.phases, status.now, end);
   return (
     <>
       <Lane name="faults">
+        <div ref={measure} className={css.flags} />
         {faults.map((span) => {
           const kind = FAULTS.find((fault) => fault.name === span.verb);
           return (
