@@ -100,12 +100,23 @@ export function readyEndpoints(slices: readonly Entry<'endpointslices'>[]): Set<
 }
 
 const MAX_NAME = 12;
+const GENERATED_SUFFIX = /^[b-df-hj-np-tv-xz2-9]{5}$/;
 
 function shortName({ name }: PodView, { metadata }: Partial<Pod>): string {
   const prefix = metadata?.generateName ?? '';
   const isNumbered = metadata?.labels?.['apps.kubernetes.io/pod-index'] !== undefined;
   if (metadata === undefined || (prefix !== '' && !isNumbered)) return `…${name.slice(-5)}`;
-  return name.length <= MAX_NAME ? name : `…${name.slice(1 - MAX_NAME)}`;
+  return shortened(name, MAX_NAME);
+}
+
+/** Leaves out whole words, and keeps the last one, because it tells Pods apart. Only a word that doesn't fit by itself is cut. */
+export function shortened(name: string, room: number): string {
+  const words = name.split('-').filter((word) => word !== '…');
+  const last = words.pop()?.replace('…', '') ?? '';
+  const end = GENERATED_SUFFIX.test(last) ? `…${last}` : `…-${last}`;
+  const starts = words.map((_, i) => words.slice(0, words.length - i).join('-'));
+  const choices = [name, ...starts.map((start) => `${start}-${end}`), end, last];
+  return choices.find(({ length }) => length <= room) ?? `…${last.slice(-Math.max(1, room - 1))}`;
 }
 
 function wordOf(view: PodView, pod: Partial<Pod>, words: PodSources['words']): string {

@@ -4,7 +4,6 @@ import { scaleCommand } from '../selectors/command-lines.ts';
 import { marksOnObject } from '../selectors/fault-marks.ts';
 import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { densityOf, NO_NODE, tileHeight } from './arrangement.ts';
-import type { CallNote } from './calls.ts';
 import { Demands, useDetails } from './details.tsx';
 import type { Line, Note, Parent, Row } from './model.ts';
 import { nextRunOf } from '../../observe/selectors/next-run.ts';
@@ -14,7 +13,6 @@ import { useRun, useTrace } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { StoredObject } from '../../observe/model/world.ts';
 import { objectAt, tint, useChoose, useDropTarget } from './choose.ts';
-import { FaultBadges } from './fault-badges.tsx';
 import { PodCell } from './pod-cell.tsx';
 import css from './rows.module.css';
 import { groupBy } from '../../lib/group-by.ts';
@@ -25,26 +23,17 @@ interface Props {
   readonly place: string;
   /** Its place among the stacked cards and rows. */
   readonly order: number;
-  readonly calls: readonly CallNote[];
   readonly columns: readonly { readonly id: string; readonly hosts: readonly string[]; readonly isOff: boolean }[];
   /** Of a machine's column, in em. */
   readonly width: number;
   readonly height: number;
   readonly compact: boolean;
   readonly isLarge: boolean;
-  /** The arrow of a call runs between this row and the one above. */
-  readonly hasArrowAbove: boolean;
 }
-
-/** The calls of a row are a new list each time. */
-const isSame = (a: Props, b: Props): boolean =>
-  (['row', 'place', 'columns', 'width', 'height', 'compact', 'isLarge', 'hasArrowAbove'] as const).every(
-    (name) => a[name] === b[name],
-  ) && JSON.stringify(a.calls) === JSON.stringify(b.calls);
 
 /** An owner with its revisions at the left, and their pods in the columns of their machines. */
 export const AppRow = memo(function AppRow(props: Props): ReactNode {
-  const { row, place, order, calls, columns, width, height, compact, isLarge, hasArrowAbove } = props;
+  const { row, place, order, columns, width, height, compact, isLarge } = props;
   const details = useDetails();
   const lines = compact || isLarge ? linesInUse(row) : row.lines;
   const cells = lines.map(({ pods }) => {
@@ -58,6 +47,7 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
     width,
     height,
   );
+  const isFaulty = marksOnObject(useFaultMarks(), row.key).length > 0;
   const first = cells.flat(2)[0]?.uid;
   const isSingle = lines.length <= 1;
   // The bands of the revisions share the spare height.
@@ -76,8 +66,8 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
       aria-label={`${row.kind} ${row.name}`}
       data-anchor={row.id}
       data-stale={row.stale || undefined}
+      data-faulty={isFaulty || undefined}
       data-revisions={lines.length}
-      data-arrow-above={hasArrowAbove || undefined}
       onKeyDown={moveAmongPods}
     >
       <div className={css.heads}>
@@ -110,19 +100,16 @@ export const AppRow = memo(function AppRow(props: Props): ReactNode {
         {row.notes.map((note) => (
           <NoteLabel key={note.key} note={note} />
         ))}
-        {calls.map((call) => (
-          <CallLabel key={call.name} {...call} />
-        ))}
         {details && <Demands spec={row.template.spec} />}
       </div>
       {row.notes.some(({ isWall }) => isWall) && (
-        <p className={css.wall} data-anchor={`wall ${row.id}`}>
+        <p className={css.wall} data-wall>
           <span translate="no">NetworkPolicy</span>
         </p>
       )}
     </section>
   );
-}, isSame);
+});
 
 /** Leaves out the revisions without Pods, except for one that is being rolled out. A row without any Pods keeps its newest. */
 function linesInUse({ lines }: Row): readonly Line[] {
@@ -143,7 +130,6 @@ function moveAmongPods(event: KeyboardEvent<HTMLElement>): void {
 function Head({ row, image }: { readonly row: Row; readonly image: string | undefined }): ReactNode {
   const { kind, name, namespace, state, bad, wanted, schedule } = row;
   const choose = { ...useChoose(objectAt(row.key)), ...useDropTarget(objectAt(row.key)) };
-  const marks = marksOnObject(useFaultMarks(), row.key);
   return (
     <div className={css.head} data-usual={(kind === 'Deployment' && namespace === 'default') || undefined}>
       <button {...choose} disabled={row.key === undefined} className={css.owner} title={image}>
@@ -158,7 +144,6 @@ function Head({ row, image }: { readonly row: Row; readonly image: string | unde
           </span>
         </small>{' '}
         <b translate="no">{name}</b>
-        <FaultBadges marks={marks} />
       </button>
       {wanted !== undefined && <Scaler row={row} wanted={wanted} />}
     </div>
@@ -201,7 +186,7 @@ function Scaler({ row, wanted }: { readonly row: Row; readonly wanted: number })
     </button>
   );
   return (
-    <span className={css.scaler}>
+    <span className={css.scaler} data-solid>
       {button('−', 'down', wanted - 1)}
       <span>
         {wanted}
@@ -249,30 +234,6 @@ function NoteLabel({ note }: { readonly note: Note }): ReactNode {
   return (
     <button {...useChoose(objectAt(note.key))} data-bad={(note.bad && plain === undefined) || undefined}>
       {plain ?? note.text}
-    </button>
-  );
-}
-
-const RESULTS = { open: '', refused: ': refused', lost: ': no response', barred: ': blocked by a policy' } as const;
-
-function CallLabel({ name, target, connection, result, faults }: CallNote): ReactNode {
-  const told = useVeil() === 'exercise' && result === 'barred' ? 'lost' : result;
-  return (
-    <button
-      {...useChoose({ kind: 'request', id: connection })}
-      {...useDropTarget(target)}
-      data-call={result}
-      data-bad={result !== 'open' || undefined}
-      aria-description={faults || undefined}
-    >
-      calls <b translate="no">{name}</b>
-      {RESULTS[told]}
-      {faults !== '' && (
-        <span className={css.faults} data-bad data-fault-mark>
-          {' '}
-          ({faults})
-        </span>
-      )}
     </button>
   );
 }

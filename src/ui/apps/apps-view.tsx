@@ -1,16 +1,13 @@
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { NO_COLOUR } from '../../observe/model/colours.ts';
-import type { Dial } from '../../observe/model/world.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
 import { SECOND } from '../../sim/env.ts';
 import { useLayout } from '../widgets/panes/frame-store.ts';
 import { arrangeLarge } from './large-arrangement.ts';
-import { arrange, CALLS_MARGIN, MIN_GRID_WIDTH, SHRINK, stacked } from './arrangement.ts';
-import { callNote, callsOf, rowsApart } from './calls.ts';
+import { arrange, MIN_GRID_WIDTH, SHRINK, stacked } from './arrangement.ts';
 import { columnsOf } from './columns.ts';
-import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useOutageNow, useSlowTick, useWorld } from '../session/use-world.ts';
 import { Consequence } from '../machines/consequence.tsx';
@@ -23,14 +20,13 @@ import { useDetails } from './details.tsx';
 import { useEdgeScroll } from './edge-scroll.ts';
 import { Links } from './links.tsx';
 import { MachineColumn, Zones } from './machine-column.tsx';
-import { useApps, useFailedLookup } from './use-apps.ts';
+import { useApps } from './use-apps.ts';
 
 /** The cluster by its applications: rows are owners, columns are machines, and traffic enters from the left. */
 export function AppsView(): ReactNode {
   const pane = useRef<HTMLElement>(null);
   const run = useRun();
-  const lookup = useFailedLookup();
-  const apps = useApps(lookup !== undefined);
+  const apps = useApps();
   const belief = useView((view) => view.belief);
   useAimKeys(pane);
   return (
@@ -41,7 +37,7 @@ export function AppsView(): ReactNode {
       data-belief={belief || undefined}
       onPointerDown={(event) => startPodDrag(run, event)}
     >
-      <Grid apps={apps} belief={belief} lookup={lookup} />
+      <Grid apps={apps} belief={belief} />
       <Consequence pane={pane} />
     </main>
   );
@@ -50,21 +46,12 @@ export function AppsView(): ReactNode {
 /** The width of a machine's head in a stacked picture, in em. */
 const STACKED_HEAD = 8;
 
-function Grid({
-  apps,
-  belief,
-  lookup,
-}: {
-  readonly apps: Apps;
-  readonly lookup: Dial | undefined;
-  readonly belief: boolean;
-}): ReactNode {
+function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean }): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const size = useSize(scroller);
   useEdgeScroll(scroller);
   const isStacked = size.width < MIN_GRID_WIDTH;
   const details = useDetails();
-  const marks = useFaultMarks();
   const world = useWorld('traffic');
   const machines = useRunState((state) => state.machines);
   const tick = useSlowTick(3);
@@ -85,9 +72,7 @@ function Grid({
     useMemo(() => columnsOf(sources, apps.pods), [apps, belief, tick, now]),
   );
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
-  // A component knows objects. It does not see the traffic.
-  const calls = belief ? [] : callsOf(world, apps, lookup, marks);
-  const large = isPresent ? arrangeLarge({ apps, calls, columns, hasWaitingPods }, size, maxScale) : undefined;
+  const large = isPresent ? arrangeLarge({ apps, columns, hasWaitingPods }, size, maxScale) : undefined;
   const {
     lanes,
     template,
@@ -98,20 +83,14 @@ function Grid({
     machineWidth,
     rowHeight,
     isLarge = false,
-  } = isStacked ? stacked(apps, size) : (large ?? arrange(apps, calls, columns, size, maxScale));
+  } = isStacked ? stacked(apps, size) : (large ?? arrange(apps, columns, size, maxScale));
   const hidesWaiting = isLarge && !hasWaitingPods;
-  const hasArrowAbove = (i: number): boolean =>
-    calls.some(
-      (call) =>
-        rowsApart(apps, call) === 1 &&
-        [call.from.id, call.row].every((id) => order.indexOf(id) === i || order.indexOf(id) === i - 1),
-    );
   // Notes and labels make rows higher than planned. The picture shrinks for them, and stays so until the room changes.
   useLayoutEffect(() => {
     const { clientHeight = 0, scrollHeight = 0 } = scroller.current ?? {};
     if (!isStacked && !compact && scrollHeight > clientHeight + 1)
       setLimit({ room, scale: Math.min(scale, maxScale) - SHRINK });
-  }, [apps, columns, calls.length, isStacked, compact, room, scale, maxScale]);
+  }, [apps, columns, isStacked, compact, room, scale, maxScale]);
   const blocks = columns.flatMap(({ load }) => (load === undefined ? [] : [...load.cpu.blocks, ...load.memory.blocks]));
   const showsRequests = details && blocks.some(({ colour }) => colour !== NO_COLOUR);
   const loose = apps.cards.flatMap(({ row }) => (apps.rows.some(({ id }) => id === row) ? [] : row));
@@ -125,8 +104,6 @@ function Grid({
           gridTemplateColumns: template,
           gridTemplateRows: rows,
           fontSize: `${scale}em`,
-          ...{ '--lane': `${large?.laneWidth ?? 0}em` },
-          paddingLeft: calls.length > 0 && !isLarge ? `${CALLS_MARGIN}em` : 0,
         }}
         data-stacked={isStacked || undefined}
         data-zones={columns.some(({ zone }) => zone) || undefined}
@@ -161,21 +138,17 @@ function Grid({
             place={`${i + 2} / ${lanes.length + 1} / auto / -1`}
             order={i * 2 + 2}
             columns={hosts}
-            calls={calls.filter(({ from }) => from === row).map((call) => callNote(call, marks))}
             height={rowHeight}
             width={machineWidth}
             compact={compact}
             isLarge={isLarge}
-            hasArrowAbove={isLarge && hasArrowAbove(i)}
           />
         ))}
         <Cards cards={apps.cards} lanes={lanes} order={order} isLarge={isLarge} />
         {order.length === 0 && <Empty lanes={lanes.length} />}
         <Links
           isStacked={isStacked}
-          isLarge={isLarge}
           apps={apps}
-          calls={calls}
           shape={`${template} ${scale} ${rowHeight} ${details} ${JSON.stringify(columns.map(({ remarks }) => remarks))}`}
         />
       </div>

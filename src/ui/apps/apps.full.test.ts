@@ -8,7 +8,7 @@ import { createModel, foldEvent } from '../stores/trace-store.ts';
 import { actionsOf, imageCommand } from '../selectors/command-lines.ts';
 import { appsOf, type AppsChoice } from './apps.ts';
 import { arrange, densityOf, fitName } from './arrangement.ts';
-import { callsOf, travelsOf } from './calls.ts';
+import { travelsOf } from './travels.ts';
 import { columnsOf } from './columns.ts';
 import { podsOfRow } from './model.ts';
 
@@ -133,12 +133,8 @@ it('gives pods without a node their reason, and pods of any other owner a row', 
   ).toMatchObject([{ name: 'helper' }]);
 });
 
-it('draws calls from real connections, and a barrier where a policy drops one', async () => {
-  await type(15, 'kubectl apply -f examples/callers.yaml');
-  const calls = () => Object.fromEntries(callsOf(world, apps()).map(({ from, dial }) => [from.name, dial.result]));
-  expect(calls()).toEqual({ frontend: 'open', intruder: 'open' });
-  await type(5, 'kubectl apply -f examples/policy.yaml');
-  expect(calls()).toEqual({ frontend: 'open', intruder: 'barred' });
+it('notes the policy that guards a row', async () => {
+  await type(15, 'kubectl apply -f examples/callers.yaml', 'kubectl apply -f examples/policy.yaml');
   expect(row('api').notes[0]?.text).toBe('NetworkPolicy protect-api: only from app=frontend');
 });
 
@@ -159,7 +155,7 @@ it('stacks the cards in a narrow pane, so that the machines stay in sight', asyn
   await press('/registry/services/specs/default/shop', 'Send visitors');
   const columns = columnsOf({ world, objects: apps().objects, machines, belief: false }, apps().pods);
   const lanesAt = (width: number, height = 15) =>
-    arrange(apps(), [], columns, { width, height }).lanes.map((lane) => lane.join('+'));
+    arrange(apps(), columns, { width, height }).lanes.map((lane) => lane.join('+'));
   expect(lanesAt(80)).toEqual(['visitors', 'balancer', 'service']);
   expect(lanesAt(50)).toEqual(['visitors+balancer', 'service']);
   expect([lanesAt(62).length, lanesAt(62, 30).length]).toEqual([2, 1]);
@@ -194,9 +190,11 @@ it('shows names while there is room, then marks, then counts', () => {
   expect(densityOf(25, 2.6, false)).toBe('counts');
 });
 
-it('cuts the start of a name that is too long for its column', () => {
+it('leaves out whole words of a name that is too long for its column', () => {
   expect(fitName('shop-archive', 13)).toBe('shop-archive');
-  expect(fitName('shop-archive', 7.4)).toBe('…archive');
-  expect(fitName('…archive-10', 7.4, 1)).toBe('…ive-10');
-  expect(fitName('zj9nw', 6.1, 1)).toBe('zj9nw');
+  expect(fitName('shop-archive', 7.4)).toBe('archive');
+  expect(fitName('shop-545c76889-xb9f4', 10)).toBe('shop-…xb9f4');
+  expect(fitName('payments-545c76889-xb9f4', 10)).toBe('…xb9f4');
+  expect(fitName('…-archive-10', 7.4, 1)).toBe('…-10');
+  expect(fitName('…zj9nw', 6.1, 1)).toBe('zj9nw');
 });

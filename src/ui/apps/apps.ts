@@ -5,17 +5,20 @@ import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import type { Believer } from '../../observe/selectors/beliefs.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 import { appPodsOf } from './app-pods.ts';
 import { silentMachines } from './columns.ts';
 import { withCustomResources } from './custom-rows.ts';
 import { entrancesOf, type Entrances } from './entrances.ts';
-import { DNS_DEPLOYMENT, DNS_SERVICE } from './failed-lookups.ts';
 import { heldLeases, leaseNotes, withLeaders } from './leases.ts';
 import { podsOfRow, type AppPod, type Row, type ServiceCard } from './model.ts';
 import { notesOf, releaseNotes } from './notes.ts';
 import { believedObjects, storedObjects, type Objects } from './objects.ts';
 import { rowsOf } from './rows.ts';
 import { serviceCards } from './services.ts';
+
+const DNS_SERVICE = `${PREFIX.services}kube-system/kube-dns`;
+export const DNS_DEPLOYMENT = `${PREFIX.deployments}kube-system/coredns`;
 
 export interface Apps extends Entrances {
   readonly objects: Objects;

@@ -1,8 +1,7 @@
 // Sizes of the Apps view. All lengths are em of its grid, so that one font size scales the whole picture.
-import { abbreviated } from '../selectors/pod-name.ts';
 import type { Size } from '../widgets/panes/frame.ts';
+import { shortened } from './app-pods.ts';
 import type { Apps } from './apps.ts';
-import type { Call } from './calls.ts';
 import type { Card, Column } from './model.ts';
 
 /** The kinds of cards that share a column. They stand above each other. */
@@ -20,8 +19,6 @@ export interface Arrangement {
   readonly isLow: boolean;
   /** For a projector: large text, and only what the story needs. */
   readonly isLarge?: boolean;
-  /** Of a large arrangement's lanes, without the room for the arrows of calls. */
-  readonly laneWidth?: number;
   readonly machineWidth: number;
   /** The height that a row can count on. */
   readonly rowHeight: number;
@@ -48,21 +45,13 @@ const SCALES = { least: 0.8, usual: 0.9, roomy: 0.95, most: 1.4 };
 /** The heights of the machines' heads and of a row. They do not depend on the row's content, so that events move nothing. */
 const HEIGHTS = { head: 4.7, lowHead: 2.4, row: 9.5, tightRow: 6.2, card: 5.8 };
 const LOW_PANE = 20;
-/** The lines of calls enter a Service from the left. */
-export const CALLS_MARGIN = 1.8;
 /** A narrower pane stacks the cards and rows. */
 export const MIN_GRID_WIDTH = 40;
 
 const widthOf = (lane: Lane): number => Math.max(...lane.map((kind) => CARDS[kind]));
 
 /** `pane`: in em at scale 1. `maxScale`: a larger one has made the picture too high. */
-export function arrange(
-  apps: Apps,
-  calls: readonly Call[],
-  columns: readonly Column[],
-  pane: Size,
-  maxScale = Infinity,
-): Arrangement {
+export function arrange(apps: Apps, columns: readonly Column[], pane: Size, maxScale = Infinity): Arrangement {
   const { width, height } = pane;
   const isLow = height < LOW_PANE;
   const rows = Math.max(1, apps.rows.length);
@@ -76,7 +65,7 @@ export function arrange(
     (rows > 2 && fitting(HEIGHTS.tightRow) < SCALES.least);
   const least = machines > MAX_NAMED_COLUMNS ? WIDTHS.least : WIDTHS.narrow;
   const fixedWith = (lanes: readonly Lane[]): number =>
-    lanes.reduce((sum, lane) => sum + widthOf(lane), LABEL + NO_NODE + (calls.length > 0 ? CALLS_MARGIN : 0));
+    lanes.reduce((sum, lane) => sum + widthOf(lane), LABEL + NO_NODE);
   const choices = laneChoices(apps);
   const fits = (lanes: readonly Lane[]): boolean => (fixedWith(lanes) + machines * least) * SCALES.least <= width;
   // Spare height lets the cards stand above each other, which leaves more width to the pods.
@@ -145,9 +134,9 @@ const MARK = 1.5;
 const LETTER = 0.59;
 const AROUND_NAME = 2.5;
 
-/** Cuts the start of a name that is too long for its column, because the end tells pods apart. `signs`: other letters of the mark. */
+/** Fits a Pod's name into its column. `signs`: other letters of the mark. */
 export function fitName(name: string, width: number, signs = 0): string {
-  return abbreviated(name, Math.floor((width - AROUND_NAME) / LETTER) - signs);
+  return shortened(name, Math.floor((width - AROUND_NAME) / LETTER) - signs);
 }
 
 /** A tile fills its column, and shows as much of the Pod's name as fits. */

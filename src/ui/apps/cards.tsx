@@ -10,7 +10,6 @@ import { useVeil } from '../stores/guide.ts';
 import { useWorld } from '../session/use-world.ts';
 import css from './cards.module.css';
 import { objectAt, useChoose, useDropTarget } from './choose.ts';
-import { FaultBadges } from './fault-badges.tsx';
 import { Chips, useDetails } from './details.tsx';
 import { ShareLine } from './share.tsx';
 import { VisitorsCard } from './visitors-card.tsx';
@@ -43,18 +42,21 @@ export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
         ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind)))
         : cardsAt(row, j);
       if (own.length === 0) return null;
-      // A route and the cards before it stand beside all its backends, so that they make no row tall.
+      // A route and the cards before it stand beside all its backends, and a shared lane's cards beside all free rows, so that they make no row tall.
       const backends = lane.includes('service') ? [] : backendRows(cards, row);
-      const end = order.findIndex((other, k) => k > i && !(backends.includes(other) && isFree(other, j)));
+      const isTall = lane.length > 1;
+      const end = order.findIndex((other, k) => k > i && !((isTall || backends.includes(other)) && isFree(other, j)));
+      const start = isTall && i === 0 ? 1 : i + 2;
       return (
         <div
           key={`${row} ${j}`}
           data-shared={lane.length > 1 || undefined}
+          data-hangs={(isTall && !isWhole && order.length > 2) || undefined}
           data-whole={isWhole || undefined}
           className={css.stack}
           style={{
             gridColumn: j + 1,
-            gridRow: isWhole ? '1 / -1' : `${i + 2} / ${(end < 0 ? order.length : end) + 2}`,
+            gridRow: isWhole ? '1 / -1' : `${start} / ${(end < 0 ? order.length : end) + 2}`,
             order: i * 2 + 1,
           }}
         >
@@ -120,7 +122,6 @@ function ObjectCard({ card, invites, isLarge }: CardProps): ReactNode {
             <ShareLine key={i} name={text} share={share} />
           ),
         )}
-        <FaultBadges marks={marks} />
       </button>
       {invites && (
         <button

@@ -6,7 +6,7 @@ import type { World } from '../../observe/model/world.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
 import { partState, type PartName } from '../../observe/selectors/installed-parts.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
-import { DNS_DEPLOYMENT } from './failed-lookups.ts';
+import { DNS_DEPLOYMENT } from './apps.ts';
 
 /** One part of the control plane in a few words. */
 export interface Part {

@@ -9,19 +9,19 @@ import { consequenceOf } from '../selectors/consequence.ts';
 import { faultKind, FAULTS } from '../selectors/fault-kinds.ts';
 import { faultMarksOf, marksOnCall, marksOnObject, marksOnPods, markWords } from '../selectors/fault-marks.ts';
 import { appsOf } from './apps.ts';
-import { callsOf, travelsOf } from './calls.ts';
 
 const WEB =
   'http.createServer((_, r) => fetch("http://api", { signal: AbortSignal.timeout(2000) }).then(() => r.end(), () => r.writeHead(502).end())).listen(80)';
 const API_ROW = { kind: 'object', key: '/registry/deployments/default/api' } as const;
 const API_SERVICE = { kind: 'object', key: '/registry/services/specs/default/api' } as const;
+const ARROW = { ...API_SERVICE, caller: '/registry/deployments/default/web' };
 const MACHINES = [{ name: 'worker-1', ip: '10.0.0.21', role: 'worker' }] as const;
 
 let run: Watched;
 
 const apps = () => appsOf(run.model.world, run.model.history, MACHINES, { namespaces: {}, believer: undefined });
-const call = () => must(callsOf(run.model.world, apps())[0]);
 const apiPods = () => apps().pods.filter(({ owner }) => owner === 'api');
+const uidsOf = (name: string) => apps().pods.flatMap(({ owner, uid }) => (owner === name ? uid : []));
 
 function apiPod(): Extract<Target, { kind: 'pod' }> {
   const { uid, key, node } = must(apiPods()[0]);
@@ -42,7 +42,7 @@ async function marksAfter(command: string) {
     service: markWords(marksOnObject(marks, API_SERVICE.key)),
     row: markWords(marksOnObject(marks, API_ROW.key)),
     pod: markWords(marksOnPods(marks, [apiPod().uid])),
-    arrow: markWords(marksOnCall(marks, call())),
+    arrow: markWords(marksOnCall(marks, { to: API_SERVICE.key, callers: uidsOf('web'), callees: uidsOf('api') })),
   };
   return Object.fromEntries(Object.entries(all).filter(([, words]) => words !== ''));
 }
@@ -67,8 +67,8 @@ afterEach(() => run.type('fault heal all'));
 it('hits what a fault is dropped on', () => {
   expect(drop('latency', API_SERVICE)).toBe('latency 3s svc/api');
   expect(drop('kill', API_ROW)).toBe('kill deploy/api');
-  expect(drop('partition', call().target)).toBe('partition deploy/web -> svc/api');
-  expect(drop('kill', call().target)).toMatch(/^Kill .*needs .*a workload\.$/);
+  expect(drop('partition', ARROW)).toBe('partition deploy/web -> svc/api');
+  expect(drop('kill', ARROW)).toMatch(/^Kill .*needs .*a workload\.$/);
 });
 
 it('never turns a drop on a Pod into a fault of its machine', () => {
@@ -82,7 +82,7 @@ it('previews how far a fault reaches', () => {
   const { title, lines } = preview('http-error', API_SERVICE);
   expect(title).toBe('Return errors: Service api');
   expect(lines.join(' ')).toMatch(/requests to 2 Pods.*TLS.*probes aren't affected/);
-  expect(preview('partition', call().target).lines.join(' ')).toContain('the calls from 1 Pod');
+  expect(preview('partition', ARROW).lines.join(' ')).toContain('the calls from 1 Pod');
 });
 
 it('words a preview as what will happen', () => {
@@ -148,27 +148,6 @@ it('marks the victim and the hop, and nothing that the fault spares', async () =
 it('marks a Pod whose container is paused by its ID', async () => {
   const [container] = must(run.model.world.sandboxes.get(apiPod().uid)).containers.values();
   expect(await marksAfter(`pause worker-1/${container?.id}`)).toEqual({ pod: 'paused', arrow: 'paused: 1 of 2 Pods' });
-});
-
-it('shows no call to a paused Pod as a success', async () => {
-  await run.type('fault pause deploy/api', 'sleep 3');
-  const since = run.cluster.now;
-  await run.type('sleep 5');
-  const calls = travelsOf(run.model.world, run.model.history, apps(), since).filter(({ call }) => call !== undefined);
-  expect(calls.length).toBeGreaterThan(0);
-  expect(calls.filter(({ failed, isWaiting }) => !failed && !isWaiting)).toEqual([]);
-});
-
-it('keeps a faulty arrow when a new revision never gets a connection', async () => {
-  await run.type(
-    'fault latency 3s deploy/web -> svc/api',
-    'kubectl set env deployment/web NEW=1',
-    'kubectl rollout status deployment/web',
-    'kubectl delete pods -l app=web --force',
-    'sleep 5',
-  );
-  const { world } = run.model;
-  expect(callsOf(world, apps(), undefined, faultMarksOf(world)).map(({ name }) => name)).toEqual(['api']);
 });
 
 it('leaks slowly enough to watch, and predicts when the limit is reached', async () => {

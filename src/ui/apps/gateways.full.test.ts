@@ -10,7 +10,7 @@ import { GATEWAYS, ROUTES } from '../../observe/selectors/gateways.ts';
 import { freshAt, headlineOf } from '../../explain/headline/index.ts';
 import { actionsOf } from '../selectors/command-lines.ts';
 import { appsOf } from './apps.ts';
-import { travelsOf } from './calls.ts';
+import { travelsOf } from './travels.ts';
 
 /** One cluster, to which things happen one after another. */
 const topology = parseTopology({ controlPlanes: 1, workers: 1, cloud: true });

@@ -2,14 +2,13 @@
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
 import { laneChoices, NO_NODE, SHRINK, type Arrangement, type Lane } from './arrangement.ts';
-import { rowsApart, type Call } from './calls.ts';
 import type { Column } from './model.ts';
 
 /** `readable` gives text of 20 px at 1280×720. Below `least`, the ordinary arrangement shows as much and as clearly. */
 const SCALES = { least: 1, readable: 1.45, most: 1.9 };
 /** In em. A higher pane gets larger text. */
 const HEIGHT = 24;
-const WIDTHS = { lane: 10.2, wideLane: 11.8, label: 10.2, wideLabel: 16, machine: 6.1, roomyMachine: 7.5, detour: 1.1 };
+const WIDTHS = { lane: 10.2, wideLane: 11.8, label: 10.2, wideLabel: 16, machine: 6.1, roomyMachine: 7.5 };
 /** Large cells have less padding, so they fit as much text as ordinary cells that are this much wider. */
 const SAVED_PADDING = 1;
 /** The bars appear once a node has this share of its CPU or memory requested or used. */
@@ -17,7 +16,6 @@ const BUSY = { requested: 0.75, used: 0.5 };
 
 interface Scene {
   readonly apps: Apps;
-  readonly calls: readonly Call[];
   readonly columns: readonly Column[];
   /** Some Pods are waiting for a node, so they need their column. */
   readonly hasWaitingPods: boolean;
@@ -25,11 +23,10 @@ interface Scene {
 
 /** Returns undefined if the cluster is too crowded for large text. `pane` and `maxScale` are those of `arrange`. */
 export function arrangeLarge(scene: Scene, pane: Size, maxScale: number): Arrangement | undefined {
-  const { apps, calls, columns, hasWaitingPods } = scene;
+  const { apps, columns, hasWaitingPods } = scene;
   const machines = Math.max(1, columns.length - 1);
   const noNode = hasWaitingPods ? NO_NODE - SAVED_PADDING : 0;
-  const detour = calls.some((call) => rowsApart(apps, call) !== 1) ? WIDTHS.detour : 0;
-  const fixedWith = (lanes: readonly Lane[]): number => lanes.length * WIDTHS.lane + detour + WIDTHS.label + noNode;
+  const fixedWith = (lanes: readonly Lane[]): number => lanes.length * WIDTHS.lane + WIDTHS.label + noNode;
   const scaleWith = (lanes: readonly Lane[]): number => pane.width / (fixedWith(lanes) + machines * WIDTHS.machine);
   const choices = laneChoices(apps);
   // A second lane spares the height that many cards need. A few cards leave its width to the Pods.
@@ -45,8 +42,7 @@ export function arrangeLarge(scene: Scene, pane: Size, maxScale: number): Arrang
   const free = pane.width / scale - fixedWith(lanes) - lanes.length * (laneWidth - WIDTHS.lane);
   const spare = Math.max(0, Math.min(WIDTHS.wideLabel - WIDTHS.label, free - machines * WIDTHS.roomyMachine));
   const machineWidth = (free - spare) / machines;
-  const laneWidths = lanes.map((_, i) => laneWidth + (i === lanes.length - 1 ? detour : 0));
-  const widths = [...laneWidths, WIDTHS.label + spare, noNode].map((em) => `${em}em`);
+  const widths = [...lanes.map(() => laneWidth), WIDTHS.label + spare, noNode].map((em) => `${em}em`);
   return {
     lanes,
     template: `${widths.join(' ')} repeat(${machines}, ${machineWidth}em)`,
@@ -54,7 +50,6 @@ export function arrangeLarge(scene: Scene, pane: Size, maxScale: number): Arrang
     compact: false,
     isTight: false,
     isLow: !hasWaitingPods && !columns.some(isBusy),
-    laneWidth,
     isLarge: true,
     machineWidth: machineWidth + SAVED_PADDING,
     rowHeight: 0,

@@ -46,43 +46,7 @@ function linkInLane(from: Box, to: Box, gap: number): Point[] {
   ];
 }
 
-/** From a row to the label of its call: out at the nearer edge, along the gap between the rows, and in from the left. Lines of different lanes keep apart. */
-export function callLine(row: Box, label: Box, gap: number, lane: number): Point[] {
-  const isBelow = middle(label) > middle(row);
-  const away = gap * (0.35 + 0.3 * (lane % 2));
-  const [edge, y] = isBelow ? [row.bottom, row.bottom + away] : [row.top, row.top - away];
-  const [start, x] = [row.left + (2 + lane) * gap, label.left - gap * (1.2 + 0.5 * lane)];
-  return [
-    [start, edge],
-    [start, y],
-    [x, y],
-    [x, middle(label)],
-    [label.left, middle(label)],
-  ];
-}
-
-/** From one row to another: straight across the gap between neighbours, or else around the left of the rows in between. */
-export function directCallLine(from: Box, to: Box, em: number, lane: number): Point[] {
-  const isDown = to.top > from.top;
-  const [start, end] = isDown ? [from.bottom, to.top] : [from.top, to.bottom];
-  if (from.top !== to.top && Math.abs(end - start) < 2.5 * em) {
-    const x = from.left + (isDown ? 3.5 : 7) * em;
-    return [
-      [x, start],
-      [x, end],
-    ];
-  }
-  const x = from.left - (1.25 + 0.2 * lane) * em;
-  const inset = (isDown ? 0.9 : -0.9) * em;
-  return [
-    [from.left, start - inset],
-    [x, start - inset],
-    [x, end + inset],
-    [to.left, end + inset],
-  ];
-}
-
-/** From the point at which a request enters a row, just inside the row's lower edge, up to its pod. */
+/** From the point at which a line enters a row, just inside the row's lower edge, up to its pod. */
 export function landing([, y]: Point, row: Box, pod: Box, gap: number): Point[] {
   const [edge, lane, rise] = [row.left + gap / 4, row.bottom - gap / 4, pod.left - gap * 0.8];
   return [

@@ -13,7 +13,6 @@ import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import { tint, useChoose } from './choose.ts';
 import { Chips, labelTexts, useDetails } from './details.tsx';
-import { FaultBadges } from './fault-badges.tsx';
 import css from './pods.module.css';
 import { groupBy } from '../../lib/group-by.ts';
 
@@ -146,6 +145,7 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
         data-pods={uids.join(' ')}
         data-shape={shape}
         data-endpoint={endpoint}
+        data-faulty={marks.length > 0 || undefined}
         data-answering={useIsAnswering(...uids) || undefined}
         data-stale={pod.stale || undefined}
       >
@@ -162,7 +162,6 @@ function Pod({ pod, others, density, isTile, width, isFirst }: PodProps): ReactN
             <i style={{ width: `${load.percent}%` }} />
           </i>
         )}
-        <FaultBadges marks={marks} />
       </button>
       {density === 'names' && (
         <>

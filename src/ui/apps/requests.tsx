@@ -1,13 +1,12 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { SECOND } from '../../sim/env.ts';
 import type { Apps } from './apps.ts';
-import { travelsOf, type Travel } from './calls.ts';
+import { travelsOf, type Travel } from './travels.ts';
 import { podsOfRow } from './model.ts';
-import { along, landing, linkBetween, pathText, type Point } from './paths.ts';
+import { along, linkBetween, type Point } from './paths.ts';
 import { useRun, useTrace } from '../session/use-run.ts';
-import { useVeil } from '../stores/guide.ts';
 import css from './links.module.css';
-import { callWay, type Ruler } from './measure.ts';
+import type { Ruler } from './measure.ts';
 
 /** A request takes milliseconds. The picture gives it this long at 1×, and then shows where it has ended. */
 const TRAVEL = 0.7 * SECOND;
@@ -22,52 +21,48 @@ const FRAME = 33;
 export function Requests({ apps, ruler }: { readonly apps: Apps; readonly ruler: Ruler }): ReactNode {
   const { world, history } = useTrace((state) => state.model);
   const { now, speed, running } = useTrace((state) => state.status);
-  const isVeiled = useVeil() === 'exercise';
   if (running && speed > MAX_SPEED) return null;
   // In slow motion, the requests are slow too.
   const stretch = speed > MAX_SPEED ? 1 : Math.max(1, speed);
   const all = travelsOf(world, history, apps, now - (TRAVEL + LINGER) * stretch);
-  // In a busy picture, the visits and the failures matter most.
-  const shown = all.length <= MAX_SHOWN ? all : all.filter(({ isVisit, failed }) => isVisit || failed);
-  return shown
+  return all
     .slice(-MAX_SHOWN)
     .map((travel) => (
       <Request
         key={`${travel.id} ${travel.at}`}
         travel={travel}
-        way={wayOf(travel, apps, ruler, isVeiled)}
+        way={wayOf(travel, apps, ruler)}
         share={(now - travel.at) / TRAVEL / stretch}
       />
     ));
 }
 
 interface Way {
+  /** From the visitors to the edge of the row. Inside the row, a line would run through its texts. */
   readonly points: readonly Point[];
-  /** The part inside the row, which no link shows. */
-  readonly inside: readonly Point[];
+  readonly end: Point;
 }
 
-function wayOf({ way, pod, call }: Travel, { rows }: Apps, ruler: Ruler, isVeiled: boolean): Way {
-  const { open = [], barred = [] } = call === undefined ? {} : callWay(ruler, call, 0);
-  if (barred.length > 0) return { points: isVeiled ? open : [...open, ...barred], inside: [] };
+function wayOf({ way, pod }: Travel, { rows }: Apps, ruler: Ruler): Way {
   const row = pod === undefined ? undefined : rows.find((one) => podsOfRow(one).some(({ uid }) => uid === pod));
-  const cards = call !== undefined && ruler.hasDirectCalls ? [] : way;
-  const boxes = [...cards, ...(row === undefined ? [] : [row.id])].flatMap((id) => ruler.anchor(id) ?? []);
-  const gap = ruler.em * 0.8;
-  const links = boxes.flatMap((box, i) => {
+  const boxes = [...way, ...(row === undefined ? [] : [row.id])].flatMap((id) => ruler.anchor(id) ?? []);
+  const points = boxes.flatMap((box, i) => {
     const before = boxes[i - 1];
-    return before === undefined ? [] : linkBetween(before, box, gap);
+    return before === undefined ? [] : linkBetween(before, box, ruler.em * 0.8);
   });
-  const points = [...open, ...links];
-  const [last, mark] = [boxes.at(-1), pod === undefined ? undefined : ruler.pod(pod)];
-  const inside = row && last && mark ? landing(along(points, 1), last, mark, gap) : [];
-  return { points: [...points, ...inside], inside };
+  const mark = pod === undefined ? undefined : ruler.pod(pod);
+  return { points, end: mark === undefined ? along(points, 1) : [mark.left, (mark.top + mark.bottom) / 2] };
 }
 
-function Request({ travel, way, share }: { readonly travel: Travel; readonly way: Way; readonly share: number }) {
+interface RequestProps {
+  readonly travel: Travel;
+  readonly way: Way;
+  readonly share: number;
+}
+
+function Request({ travel, way: { points, end }, share }: RequestProps): ReactNode {
   const { trace } = useRun();
   const dot = useRef<HTMLElement>(null);
-  const { points, inside } = way;
   const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
   // The clock reaches the page ten times a second. Between two reports, the dot moves on by itself.
   useEffect(() => {
@@ -84,19 +79,14 @@ function Request({ travel, way, share }: { readonly travel: Travel; readonly way
   const result = resultOf(travel);
   const hasEnded = share >= 1 || isStill;
   return (
-    <>
-      <svg className={css.links} aria-hidden="true">
-        <path className={css.way} data-result={result} d={pathText(inside)} />
-      </svg>
-      <i
-        ref={dot}
-        className={css.request}
-        style={{ translate: placeText(along(points, hasEnded ? 1 : share)) }}
-        data-request={hasEnded ? result : 'travels'}
-        data-result={result}
-        data-lands={travel.pod}
-      />
-    </>
+    <i
+      ref={dot}
+      className={css.request}
+      style={{ translate: placeText(hasEnded ? end : along(points, share)) }}
+      data-request={hasEnded ? result : 'travels'}
+      data-result={result}
+      data-lands={travel.pod}
+    />
   );
 }
 

@@ -4,7 +4,7 @@ import type { World } from '../../observe/model/world.ts';
 import { recentCounts } from '../../observe/selectors/load.ts';
 import { isRush, rateOf } from '../stores/rush.ts';
 import type { Apps } from './apps.ts';
-import { wayBehindGateway } from './calls.ts';
+import { wayBehindGateway } from './travels.ts';
 
 /** The visits of a rush on one link of the picture. */
 export interface Stream {

@@ -3,10 +3,7 @@ import { NEW_FOR } from './app-pods.ts';
 import { appsOf, type Apps } from './apps.ts';
 import { heldLeases } from './leases.ts';
 import { DEFINITIONS, definitionsIn, prefixOf } from '../../observe/selectors/custom-resources.ts';
-import { failedLookup } from './failed-lookups.ts';
-import type { Dial } from '../../observe/model/world.ts';
-import { SECOND } from '../../sim/env.ts';
-import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { useTick, useWorld } from '../session/use-world.ts';
@@ -15,7 +12,7 @@ import { useTick, useWorld } from '../session/use-world.ts';
 const SHOWN = Object.values(PREFIX).filter((prefix) => prefix !== PREFIX.leases && prefix !== PREFIX.events);
 
 /** The applications at the displayed moment. The object stays the same while the cluster rests. */
-export function useApps(hasFailedLookup: boolean): Apps {
+export function useApps(hasFailedLookup = false): Apps {
   // Once DNS has been the trouble, it stays in view, so that its recovery shows too.
   const [showsDns, setShowsDns] = useState(false);
   if (hasFailedLookup && !showsDns) setShowsDns(true);
@@ -50,14 +47,4 @@ export function useApps(hasFailedLookup: boolean): Apps {
       world.visits.size,
     ],
   );
-}
-
-/** Checked once per virtual second. */
-export function useFailedLookup(): Dial | undefined {
-  const { trace } = useRun();
-  const second = useTrace(({ status }) => Math.floor(status.now / SECOND));
-  return useMemo(() => {
-    void second;
-    return failedLookup(trace.getState().model);
-  }, [trace, second]);
 }

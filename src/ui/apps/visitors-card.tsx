@@ -4,6 +4,7 @@ import type { VisitCounts } from '../../observe/model/world.ts';
 import { recentCounts } from '../../observe/selectors/load.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import { SECOND } from '../../sim/env.ts';
+import { Pile } from '../pile/pile.tsx';
 import { useWorld } from '../session/use-world.ts';
 import { isRush, rateOf } from '../stores/rush.ts';
 import css from './cards.module.css';
@@ -44,37 +45,19 @@ export function VisitorsCard({ card }: { readonly card: Card }): ReactNode {
         {rushes ? (
           <Shares rate={rate} {...urls.map((url) => recentCounts(world, url)).reduce(addCounts)} />
         ) : (
-          <Counts {...totals.reduce(addCounts, NO_VISITS)} />
+          <span>
+            <strong>{thousands(totals.reduce(addCounts, NO_VISITS).served)}</strong> served{' '}
+          </span>
         )}
         {isFailing && !rushes && (
           <small data-bad> {failure.status === 0 ? 'no response' : `error ${failure.status}`}</small>
         )}
       </button>
+      <div className={css.pile}>
+        <Pile urls={urls} showsEmpty />
+      </div>
       {slider !== undefined && <input className={css.rate} {...slider.input} />}
     </div>
-  );
-}
-
-function Counts({ served, slow, rejected, failed }: VisitCounts): ReactNode {
-  return (
-    <>
-      <span>
-        <strong>{thousands(served)}</strong> served
-      </span>{' '}
-      {slow > 0 && (
-        <span data-slow>
-          <strong>{thousands(slow)}</strong> slow{' '}
-        </span>
-      )}
-      {rejected > 0 && (
-        <span data-bad>
-          <strong>{thousands(rejected)}</strong> got 4xx{' '}
-        </span>
-      )}
-      <span data-bad={failed > 0 || undefined}>
-        <strong>{thousands(failed)}</strong> failed
-      </span>
-    </>
   );
 }
 

@@ -1,9 +1,7 @@
-// What the pile holds. It reads the history's buckets, which outlive the records of single requests.
 import { resultOf } from '../../api/visitors.ts';
 import { addCounts, NO_VISITS } from '../../observe/model/fold-traffic.ts';
-import { WRITE_BUCKET, type History, type VisitRecord } from '../../observe/model/history.ts';
-import { between } from '../../observe/model/ring.ts';
-import type { VisitCounts, World } from '../../observe/model/world.ts';
+import type { History } from '../../observe/model/history.ts';
+import type { VisitCounts } from '../../observe/model/world.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 
@@ -20,30 +18,40 @@ export interface Batch {
   readonly count: number;
   readonly from: Micros;
   readonly until: Micros;
+  /** The newest request. Undefined: the history has dropped their records, so only their number is known. */
+  readonly cause: string | undefined;
 }
 
 /** A longer pause between two bad requests separates two incidents. */
 const INCIDENT_GAP = 10 * SECOND;
 
-export const visitTotals = ({ visits }: World): VisitCounts => [...visits.values()].reduce(addCounts, NO_VISITS);
+/** Without `urls`, all addresses count. */
+export function totalsOf(visits: ReadonlyMap<string, VisitCounts>, urls?: readonly string[]): VisitCounts {
+  return [...visits]
+    .flatMap(([url, counts]) => (urls?.includes(url) === false ? [] : counts))
+    .reduce(addCounts, NO_VISITS);
+}
 
-/**
- * The bad requests between two totals, oldest first. The totals cut the first and the last bucket, which may also hold requests from
- * before the pile was emptied, or from after the playhead.
- */
-export function batchesBetween(buckets: History['visits'], before: VisitCounts, totals: VisitCounts): Batch[] {
+/** The bad requests by which the totals have grown since `before`, oldest first. */
+export function batchesOf(
+  { answers }: History,
+  before: VisitCounts,
+  totals: VisitCounts,
+  urls?: readonly string[],
+): Batch[] {
+  const missing = { served: 0, failed: 0, rejected: 0, slow: 0 };
+  for (const harm of HARMS) missing[harm] = totals[harm] - before[harm];
   const batches: Batch[] = [];
-  const seen = { failed: 0, rejected: 0, slow: 0 };
-  for (const [bucket, counts] of buckets) {
-    for (const harm of HARMS) {
-      const first = Math.max(seen[harm], before[harm]);
-      seen[harm] += counts[harm];
-      const count = Math.min(seen[harm], totals[harm]) - first;
-      const from = bucket * WRITE_BUCKET;
-      if (count > 0) batches.push({ harm, count, from, until: from + WRITE_BUCKET - 1 });
-    }
+  for (const visit of answers.items.toReversed()) {
+    const harm = resultOf(visit);
+    if (harm === 'served' || missing[harm] <= 0 || urls?.includes(visit.url) === false) continue;
+    missing[harm]--;
+    batches.push({ harm, count: 1, from: visit.at, until: visit.at, cause: visit.cause });
   }
-  return batches;
+  const until = answers.items[0]?.at ?? 0;
+  for (const harm of HARMS)
+    if (missing[harm] > 0) batches.push({ harm, count: missing[harm], from: 0, until, cause: undefined });
+  return batches.reverse();
 }
 
 export function countOf(batches: readonly Batch[], harm: Harm): number {
@@ -56,8 +64,8 @@ export function incidentsOf(batches: readonly Batch[]): Batch[] {
   for (const batch of batches) {
     const index = incidents.findLastIndex(({ harm }) => harm === batch.harm);
     const last = incidents[index];
-    if (last === undefined || batch.from - last.until > INCIDENT_GAP) incidents.push(batch);
-    else incidents[index] = { ...last, count: last.count + batch.count, until: batch.until };
+    if (last?.cause === undefined || batch.from - last.until > INCIDENT_GAP) incidents.push(batch);
+    else incidents[index] = { ...batch, count: last.count + batch.count, from: last.from };
   }
   return incidents;
 }
@@ -78,9 +86,4 @@ export function dotsOf(batches: readonly Batch[], unit: number): Batch[] {
     seen[batch.harm] += batch.count;
     return Array<Batch>(Math.ceil(seen[batch.harm] / unit) - before).fill(batch);
   });
-}
-
-/** The newest request of a batch. Undefined: the history has dropped their records. */
-export function requestOf({ answers }: History, { harm, from, until }: Batch): VisitRecord | undefined {
-  return between(answers, from, until).findLast((visit) => resultOf(visit) === harm);
 }

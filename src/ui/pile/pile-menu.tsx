@@ -2,11 +2,10 @@ import * as Menu from '@radix-ui/react-dropdown-menu';
 import { useRef, type ReactNode } from 'react';
 import { mark } from '../../observe/selectors/time-text.ts';
 import menu from '../commands/commands.module.css';
-import { tell } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { useRun } from '../session/use-run.ts';
 import { ask } from '../widgets/panes/ask.ts';
-import { countText, incidentsOf, requestOf, visitTotals, type Batch } from './damage.ts';
+import { countText, incidentsOf, type Batch } from './damage.ts';
 import css from './pile.module.css';
 
 interface Props {
@@ -20,15 +19,15 @@ interface Props {
 export function PileMenu({ summary, batches, wasEmptied, children }: Props): ReactNode {
   const run = useRun();
   const trigger = useRef<HTMLButtonElement>(null);
-  const chosen = useRef<Batch>(undefined);
+  const chosen = useRef<string>(undefined);
   // The answer may take the focus, so it opens after the menu has given the focus back.
   const answer = (event: Event): void => {
-    const incident = chosen.current;
+    const id = chosen.current;
     chosen.current = undefined;
-    if (incident === undefined) return;
+    if (id === undefined) return;
     event.preventDefault();
     trigger.current?.focus();
-    askWhy(run, incident);
+    ask(run, { kind: 'request', id });
   };
   return (
     <Menu.Root modal={false}>
@@ -44,10 +43,11 @@ export function PileMenu({ summary, batches, wasEmptied, children }: Props): Rea
                 <Menu.Item
                   key={`${incident.harm} ${incident.from}`}
                   className={menu.item}
-                  onSelect={() => (chosen.current = incident)}
+                  disabled={incident.cause === undefined}
+                  onSelect={() => (chosen.current = incident.cause)}
                 >
                   <b>{countText(incident.harm, incident.count)}</b> {timeOf(incident)}{' '}
-                  <span className={css.why}>Why?</span>
+                  {incident.cause !== undefined && <span className={css.why}>Why?</span>}
                 </Menu.Item>
               ))}
             {wasEmptied && (
@@ -67,20 +67,15 @@ export function PileMenu({ summary, batches, wasEmptied, children }: Props): Rea
   );
 }
 
-function timeOf({ from, until }: Batch): string {
+function timeOf({ from, until, cause }: Batch): string {
+  if (cause === undefined) return `before ${mark(until)}, too long ago to explain`;
   return mark(from) === mark(until) ? `at ${mark(from)}` : `from ${mark(from)} to ${mark(until)}`;
-}
-
-function askWhy(run: Run, incident: Batch): void {
-  const id = requestOf(run.trace.getState().model.history, incident)?.cause;
-  if (id === undefined) tell(run, 'These requests are too old to explain, because only the newest records are kept.');
-  else ask(run, { kind: 'request', id });
 }
 
 /** Emptying belongs to the displayed moment, so the pile is still full before it. It replaces any later emptying. */
 function empty({ state, trace, view }: Run): void {
   const { status, model } = trace.getState();
   const earlier = state.getState().pileEmptyings.filter(({ at }) => at < status.now);
-  state.setState({ pileEmptyings: [...earlier, { at: status.now, totals: visitTotals(model.world) }] });
+  state.setState({ pileEmptyings: [...earlier, { at: status.now, visits: new Map(model.world.visits) }] });
   view.getState().say('The pile is empty.');
 }

@@ -4,30 +4,47 @@ import { lastAt } from '../../observe/model/ring.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import { SECOND } from '../../sim/env.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
-import { batchesBetween, countOf, countText, dotsOf, HARMS, unitFor, visitTotals, type Batch } from './damage.ts';
+import { batchesOf, countOf, countText, dotsOf, HARMS, totalsOf, unitFor, type Batch } from './damage.ts';
 import { PileMenu } from './pile-menu.tsx';
 import css from './pile.module.css';
 
 /** The distance between two dots, in em. A full jar first gets smaller dots, and then a dot stands for several requests. */
 const PITCHES = { large: 1.2, small: 0.72 };
+const NOTHING = countText('failed', 0);
 
-/** The visitors' bad requests up to the playhead. It fills its parent's box, and shows nothing until the first one. */
-export function Pile(): ReactNode {
-  const harmed = useTrace(({ model }) => {
-    const { failed, rejected, slow } = visitTotals(model.world);
-    return failed + rejected + slow;
-  });
-  return harmed === 0 ? null : <FilledPile harmed={harmed} />;
+interface Props {
+  /** The addresses whose requests count. Default: all. */
+  readonly urls?: readonly string[];
+  /** The jar is already there before the first bad request. */
+  readonly showsEmpty?: boolean;
 }
 
-function FilledPile({ harmed }: { readonly harmed: number }): ReactNode {
+/** The visitors' bad requests up to the playhead. It fills its parent's box. */
+export function Pile({ urls, showsEmpty = false }: Props): ReactNode {
+  const harmed = useTrace(({ model }) => {
+    const { failed, rejected, slow } = totalsOf(model.world.visits, urls);
+    return failed + rejected + slow;
+  });
+  if (harmed > 0) return <FilledPile key={urls?.join()} urls={urls} harmed={harmed} />;
+  return (
+    showsEmpty && (
+      <div className={css.pile}>
+        <span className={css.jar} />
+        <span className={css.counts}> {NOTHING}</span>
+      </div>
+    )
+  );
+}
+
+function FilledPile({ urls, harmed }: { readonly urls: Props['urls']; readonly harmed: number }): ReactNode {
   const run = useRun();
   const emptyings = useRunState((state) => state.pileEmptyings);
   const emptied = useTrace(({ status }) => lastAt(emptyings, status.now));
   const batches = useMemo(() => {
-    void harmed;
     const { world, history } = run.trace.getState().model;
-    return batchesBetween(history.visits, emptied?.totals ?? NO_VISITS, visitTotals(world));
+    const before = emptied === undefined ? NO_VISITS : totalsOf(emptied.visits, urls);
+    return batchesOf(history, before, totalsOf(world.visits, urls), urls);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- the model is mutable: the count tells that it changed, and the key stands for the addresses
   }, [run, emptied, harmed]);
   const counts = HARMS.map((harm) => ({ harm, count: countOf(batches, harm) })).filter(({ count }) => count > 0);
   const jar = useRef<HTMLSpanElement>(null);
@@ -36,7 +53,7 @@ function FilledPile({ harmed }: { readonly harmed: number }): ReactNode {
   const sizes = counts.map(({ count }) => count);
   const pitch = unitFor(sizes, capacityAt(PITCHES.large)) === 1 ? PITCHES.large : PITCHES.small;
   const unit = capacityAt(pitch) === 0 ? undefined : unitFor(sizes, capacityAt(pitch));
-  const summary = counts.map(({ harm, count }) => countText(harm, count)).join(', ') || '0 failed';
+  const summary = counts.map(({ harm, count }) => countText(harm, count)).join(', ') || NOTHING;
   return (
     <PileMenu summary={summary} batches={batches} wasEmptied={emptied !== undefined}>
       <span className={css.jar}>

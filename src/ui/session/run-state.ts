@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { machineList } from '../../cluster/machine-list.ts';
-import type { VisitCounts, World } from '../../observe/model/world.ts';
+import type { World } from '../../observe/model/world.ts';
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -42,7 +42,7 @@ export interface RunState {
   /** The run waits for the user's decision. */
   readonly memoryWarning?: MemoryWarning | undefined;
   /** The moments at which the user emptied the pile of bad requests, oldest first, with the visitors' totals then. */
-  readonly pileEmptyings: readonly { readonly at: Micros; readonly totals: VisitCounts }[];
+  readonly pileEmptyings: readonly { readonly at: Micros; readonly visits: World['visits'] }[];
   readonly gateway: GatewayLinkState;
   /** Undefined: the run cannot move between the hub's thread and workers. */
   readonly workers?: WorkersState;
