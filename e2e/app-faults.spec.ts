@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { boxOf, dropFault, openPaused, type Box, type ClusterPage } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import { passTime, passTimeUntil, recordingOf } from './session.ts';
 
 test.use({ hasTouch: true });
 
@@ -20,10 +20,12 @@ async function openExample(page: Page, name: string): Promise<ClusterPage> {
 
 /** Waits until the status line blames the fault, checks its marks, and heals it. */
 async function expectCause(page: Page, command: string, badges: readonly string[]): Promise<void> {
-  await passTimeUntil(page.getByRole('region', { name: 'story' }).filter({ hasText: `Cause: ${command}` }), 2);
+  const story = page.getByRole('region', { name: 'story' });
+  await passTimeUntil(story.filter({ hasText: 'This is because of the fault' }), 2);
+  expect(JSON.stringify((await recordingOf(page)).inputs.findLast(({ kind }) => kind === 'fault'))).toContain(command);
   await expect(marks(page)).toContainText([...badges]);
   await expect(page.locator('[data-failing]').first()).toBeAttached();
-  await page.getByRole('button', { name: /^Heal/ }).click();
+  await page.getByRole('button', { name: /^Heal: / }).click();
   await passTime(page, 3);
   await expect(marks(page)).toHaveCount(0);
 }

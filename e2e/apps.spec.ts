@@ -1,7 +1,7 @@
 // The Apps view by keyboard, by touch, in both themes and in a large cluster.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, openCluster, openPaused, run } from './cluster-page.ts';
+import { openCluster, openPaused, run, switchOption } from './cluster-page.ts';
 import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
@@ -66,10 +66,7 @@ test('the keyboard reaches pods, actions and faults, and the accessibility check
     if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-${colorScheme}.png` });
   }
 
-  await page
-    .getByRole('tab', { name: /^Belief/ })
-    .first()
-    .click();
+  await switchOption(page, /^Belief/);
   await expect(worker).toContainText('Ready');
   await expect(worker).toHaveAttribute('data-look', 'plain');
 });
@@ -82,10 +79,10 @@ test.describe('on a touch screen @sweep', () => {
     await page.getByRole('button', { name: 'Close the browser' }).tap();
     await page.getByRole('button', { name: 'Scale down shop' }).tap();
     await passTimeUntil(view(page).filter({ hasText: '3 desired' }));
-    await page.getByRole('button', { name: /^Show \d+ system Pods/ }).tap();
+    await switchOption(page, /^kube-system/);
     await expect(page.getByRole('region', { name: 'Deployment coredns' })).toBeVisible();
-    await page.getByRole('button', { name: /^Namespaces/ }).tap();
-    await page.getByRole('checkbox', { name: /^default/ }).tap();
+    await page.getByRole('button', { name: 'View options' }).tap();
+    await page.getByRole('menuitemcheckbox', { name: /^default/ }).tap();
     await expect(page.getByRole('region', { name: 'Deployment shop' })).toHaveCount(0);
     await page.locator('[data-fault="power-off"]').tap();
     await page.locator('[data-target="machine:worker-1"]').tap({ position: { x: 20, y: 10 } });
@@ -122,10 +119,6 @@ test('beside a panel, everything keeps to its box, lines follow the rows, and an
   await passTime(page, 1);
   await page.locator('[data-card="service"] button').first().click();
   await expect(page.getByRole('complementary', { name: 'inspector' })).toBeVisible();
-
-  const strip = page.getByRole('button', { name: /^Control plane/ });
-  await expect.poll(async () => (await boxOf(strip)).height).toBeLessThan(32);
-  await expect(strip.getByText('DNS 2 of 2')).toBeInViewport({ ratio: 0.9 });
 
   await page.setViewportSize({ width: 1100, height: 720 });
   await expect.poll(() => view(page).evaluate(overflowing)).toEqual([]);

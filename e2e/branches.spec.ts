@@ -113,7 +113,10 @@ test('Undo goes back before the last action, and again; the run before is kept @
 });
 
 test('"Without it?" runs the same inputs without a fault and its heal, and compares @ci @sweep', async () => {
-  await page.getByRole('button', { name: /^Heal/ }).first().click();
+  await page
+    .getByRole('button', { name: /^Heal: / })
+    .first()
+    .click();
   await passTime(page, 15);
   const { until, inputs } = await recordingOf(page);
   const flag = button(/^Action at .*power-off/);

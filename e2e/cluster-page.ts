@@ -112,6 +112,24 @@ export async function choose(page: Page, entry: string, menu: string | RegExp = 
   await expect(page.getByRole('menu')).toHaveCount(0);
 }
 
+/** Takes any step of the open example, from its menu. */
+export async function takeStep(page: Page, name: string | RegExp): Promise<void> {
+  await page.getByRole('button', { name: /^All steps/ }).click();
+  await page.getByRole('menuitem', { name }).first().click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+}
+
+/** Switches an entry of the View menu, such as Belief, Details or a namespace. */
+export async function switchOption(page: Page, name: RegExp): Promise<void> {
+  await page.getByRole('button', { name: /^View options/ }).click();
+  await page.getByRole('menuitemcheckbox', { name }).click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+}
+
+/** The active faults, on their victims or in the status line. */
+export const faultChips = (page: Page): Locator =>
+  page.locator('main [data-fault-chip]').or(page.getByRole('region', { name: 'active faults' }));
+
 /** Shows Messages, Internet or Checks, which have no tab at first. */
 export async function showPanel(page: Page, name: string): Promise<void> {
   await choose(page, name, 'More panels');

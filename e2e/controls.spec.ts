@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import {
   choose,
   closeAllPages,
+  faultChips,
   openCluster,
   run,
   RUNNING_PODS,
@@ -51,7 +52,7 @@ test('a command that is typed outside the terminal lands in it, and is no series
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('h');
-  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await expect(faultChips(page)).toHaveCount(0);
   for (const name of ['Apps', 'Machines']) {
     await page.keyboard.press('g');
     await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
@@ -140,7 +141,7 @@ test('the page calls the host of outside clients "your kubectl" everywhere @swee
     await expect(page.getByRole('button', { name: /^Heal:.*your kubectl/ })).toBeVisible();
     await check();
     await page.keyboard.press('h');
-    await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+    await expect(faultChips(page)).toHaveCount(0);
     await check();
   }
   await page.keyboard.press('u');

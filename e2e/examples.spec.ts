@@ -41,7 +41,10 @@ async function open(name: string, controlPlanes = 1) {
     story,
     terminal,
     press,
-    step: (label: string, seconds: number) => press(steps.getByRole('button', { name: label }), seconds),
+    async step(label: string, seconds: number): Promise<void> {
+      await steps.getByRole('button', { name: /^All steps/ }).click();
+      await press(page.getByRole('menuitem', { name: label }), seconds);
+    },
     row: (label: string) => page.getByRole('region', { name: label, exact: true }),
     pods: (shape: string) => page.locator(`[data-pods][data-shape="${shape}"]`),
     card: (kind: string) => page.locator(`[data-card="${kind}"]`),
@@ -151,9 +154,11 @@ test('etcd: two members elect a leader, and one alone has no quorum @sweep', asy
   await page.getByRole('tab', { name: 'Apps' }).click();
   const strip = page.getByRole('button', { name: /^Control plane/ });
   await expect(strip).toContainText('etcd 1 of 3, needs 2, no leader');
-  await expect(strip).toHaveAttribute('data-bad');
   await step('Heal all', 60);
-  await expect(strip).toContainText(/etcd 3 of 3, leader cp-\d/);
+  await expect(strip).toHaveCount(0);
+  await page.getByRole('button', { name: 'View options' }).click();
+  await expect(page.getByRole('menuitem', { name: 'Control plane' })).toContainText(/etcd 3 of 3, leader cp-\d/);
+  await page.keyboard.press('Escape');
 });
 
 test('jobs: a Job makes progress, and a CronJob counts down @sweep', async () => {

@@ -49,17 +49,19 @@ test("the menu begins with what fits the view, and leaves out the toolbar's faul
 });
 
 test('a typed fault gets a chip that counts down and changes its size, but no toast', async () => {
+  // A cutaway shows no victims, so the status line has the chips.
+  await page.getByRole('tab', { name: 'Inside' }).click();
   await run(cluster, 'fault latency 3s deploy/web -> svc/api for 30s');
   await expect(page.getByRole('status').filter({ hasText: /^web → api is 3s slower$/ })).toHaveCount(1);
   await expect(page.getByText('(fault latency')).toHaveCount(0);
   const at = (await faultInputs())[0]?.at ?? 0;
   await page.evaluate((time) => window.kubarium.session()?.runUntil(time), at + 10_250_000);
-  await expect(chips()).toContainText('0:20 left');
+  await expect(chips()).toContainText('0:20');
   const playhead = page.getByRole('slider', { name: 'playhead' });
   for (let step = 0; step < 4; step++) await playhead.press('ArrowLeft');
-  await expect(chips()).toContainText('0:22 left');
+  await expect(chips()).toContainText('0:22');
   await playhead.press('End');
-  await expect(chips()).toContainText('0:20 left');
+  await expect(chips()).toContainText('0:20');
 
   await chips()
     .getByRole('button', { name: /^Change/ })
@@ -68,12 +70,12 @@ test('a typed fault gets a chip that counts down and changes its size, but no to
   await expect(page.getByRole('menuitemcheckbox').first()).toBeFocused();
   await changeFault(() => page.getByRole('menuitemcheckbox', { name: '1s' }).press('Enter'));
   await expect(chips()).toContainText('web → api is 1s slower');
-  await expect(chips()).toContainText('0:20 left');
+  await expect(chips()).toContainText('0:20');
   await chips()
     .getByRole('button', { name: /^Change/ })
     .click();
   await changeFault(() => entry('2m').click());
-  await expect(chips()).toContainText('2:00 left');
+  await expect(chips()).toContainText('2:00');
 
   await run(cluster, "fault loss 10% -l 'app in (web, api)'");
   await run(cluster, 'fault partition deploy/web | deploy/api');

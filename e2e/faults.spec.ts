@@ -1,6 +1,16 @@
 // Faults from the toolbar, from the keyboard and from the terminal, on one page that stays open from test to test.
 import { expect, test, type Page } from '@playwright/test';
-import { BARE, boxOf, choose, closeAllPages, dropFault, openCluster, SMALL, type ClusterPage } from './cluster-page.ts';
+import {
+  BARE,
+  boxOf,
+  choose,
+  closeAllPages,
+  dropFault,
+  faultChips,
+  openCluster,
+  SMALL,
+  type ClusterPage,
+} from './cluster-page.ts';
 
 let cluster: ClusterPage;
 let page: Page;
@@ -60,7 +70,7 @@ test('a heal says what is true now, and what is still broken', async () => {
   await dropFault(cluster, 'power-off', machine('worker-2'));
   await page.getByRole('button', { name: 'Heal all' }).click();
   await expect(toast('2 faults were healed. Everything is healed.')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await expect(faultChips(page)).toHaveCount(0);
 });
 
 test('a heal also repairs a fault that the page does not show yet', async () => {
@@ -77,7 +87,7 @@ test('a heal also repairs a fault that the page does not show yet', async () => 
 test('a fault that makes no sense on a target is refused with the reason', async () => {
   await dropFault(cluster, 'torn-write', machine('worker-1'));
   await expect(toast('No etcd runs on worker-1, and nothing else there waits for the disk.')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await expect(faultChips(page)).toHaveCount(0);
 });
 
 test('the keyboard arms a fault, previews it on each stop and puts it there', async () => {
@@ -97,7 +107,7 @@ test('the keyboard arms a fault, previews it on each stop and puts it there', as
   await expect(page.getByRole('button', { name: /^Heal: traffic is blocked between worker-2/ })).toBeVisible();
   await machine('worker-2').focus();
   await page.keyboard.press('h');
-  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await expect(faultChips(page)).toHaveCount(0);
 });
 
 test('the terminal lists the faults with the same words, and the page says what became true', async () => {

@@ -41,7 +41,7 @@ test.afterAll(closeAllPages);
 test.afterEach(async () => {
   await page.keyboard.press('Escape');
   await page.mouse.up();
-  const heal = page.getByRole('button', { name: /^Heal/ });
+  const heal = page.getByRole('button', { name: /^Heal: / });
   if ((await heal.count()) > 0) {
     await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'heal all' }));
     await expect(heal).toHaveCount(0);

@@ -4,6 +4,7 @@ import {
   boxOf,
   closeAllPages,
   dropFault,
+  faultChips,
   openCluster,
   openPaused,
   run,
@@ -348,7 +349,7 @@ test('a dragged Pod leaves its machine in place, and offers what does work', asy
     await expect(offer).toContainText('nothing would replace it');
   };
   await drag('Machines', pod('web'));
-  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await expect(faultChips(page)).toHaveCount(0);
   await page.keyboard.press('Escape');
   await expect(offer).toHaveCount(0);
   await run(cluster, `kubectl run spare --image=nginx --overrides='{"spec":{"nodeName":"worker-2"}}'`);

@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { choose, closeAllPages, SMALL } from './cluster-page.ts';
+import { choose, closeAllPages, faultChips, SMALL } from './cluster-page.ts';
 import { passTime, pauseRun } from './session.ts';
 
 test.afterAll(closeAllPages);
@@ -46,7 +46,7 @@ test('a link hides its fault until the student answers, and so does the link tha
   await page.goto(await panelOf(page).getByLabel('link to this mystery').inputValue());
   await page.getByRole('button', { name: 'Go to the moment' }).click();
   await expect(verdict).toHaveText('Mystery 8.');
-  await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
+  await expect(faultChips(page)).toHaveCount(0);
   await buttonOf(page, 'Give up').click();
   await expect(verdict).toHaveText(solution);
 });

@@ -1,7 +1,7 @@
 // The Present layout on a 1280×720 projector.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { boxOf } from './cluster-page.ts';
+import { boxOf, switchOption, takeStep } from './cluster-page.ts';
 import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 const READABLE = 20;
@@ -18,9 +18,6 @@ async function showBrowser(page: Page, isShown: boolean): Promise<void> {
   if (isOpen !== isShown) await page.keyboard.press('j');
   await expect.poll(async () => (await boxOf(page.getByRole('main'))).width < 900).toBe(isShown);
 }
-
-const takeStep = (page: Page, name: RegExp): Promise<void> =>
-  page.getByRole('region', { name: 'example' }).getByRole('button', { name }).first().click();
 
 const inject = (page: Page, command: string): Promise<unknown> =>
   page.evaluate((command) => window.kubarium.session()?.input({ kind: 'fault', command }), command);
@@ -62,7 +59,7 @@ function essentials(page: Page): Locator[] {
 test('a rollout and a fault are readable from the back row, also beside the browser', async ({ page }) => {
   await present(page, 'rolling-update');
   const main = page.getByRole('main');
-  const strip = main.getByRole('button', { name: /^Control plane/ });
+  const strip = page.getByRole('button', { name: /^Control plane/ });
   const bars = main.getByRole('img', { name: /^CPU/ });
   const revisions = main.getByRole('button', { name: /ReplicaSet, revision/ });
 
@@ -81,16 +78,16 @@ test('a rollout and a fault are readable from the back row, also beside the brow
 
   // The old ReplicaSet gives way once it is empty.
   await passTimeUntil(main.locator('[data-revisions="1"]'), 5);
-  await main.getByLabel('Details').check();
+  await switchOption(page, /^Details/);
   await expect(bars).toHaveCount(3);
-  await main.getByLabel('Details').uncheck();
+  await switchOption(page, /^Details/);
 
   await inject(page, 'power-off cp-1');
   await passTimeUntil(strip);
   const chip = page.getByRole('region', { name: 'active faults' }).getByText('cp-1 is powered off');
   await expectReadable(chip, strip.getByText(/^API/).first());
 
-  await inject(page, 'slow-disk worker-1 100ms');
+  await inject(page, 'slow-disk cp-1 100ms');
   await passTimeUntil(page.getByRole('region', { name: 'active faults' }).getByRole('button', { name: '2 faults' }));
 
   await page.getByRole('tab', { name: 'Machines' }).click();

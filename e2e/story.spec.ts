@@ -43,7 +43,7 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
   await test.step('a paused run skips to the next notice and is paused again', async () => {
     await skip.click();
     await expect(story).toContainText(/worker-2 is off and NotReady\. 2 Pods of shop will be evicted in [45]:\d\d\./);
-    await expect(skip).toBeVisible();
+    await expect(skip).toBeEnabled();
     await expect(story).toContainText(/in (5:00|4:5[5-9])\./);
     expect(await statusOf(page)).toMatchObject({ running: false, speed: 1 });
   });
@@ -51,10 +51,10 @@ test('the large sentence follows a lost worker, and skips its waits', async ({ p
   await test.step('the user can stop a skip, and a running cluster then goes on', async () => {
     await page.getByRole('button', { name: 'Run', exact: true }).click();
     await skipAndPress(page, 'Stop skipping');
-    await expect(skip).toBeVisible();
+    await expect(skip).toBeEnabled();
     expect(await statusOf(page)).toMatchObject({ running: true, speed: 1 });
     await skipAndPress(page, 'Pause');
-    await expect(skip).toBeVisible();
+    await expect(skip).toBeEnabled();
     expect(await statusOf(page)).toMatchObject({ running: false, speed: 1 });
   });
 

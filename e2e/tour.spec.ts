@@ -51,11 +51,8 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
   expect(narrated[commit]).toContain(seen[commit]?.includes('3 of 3') ? 'all 3 were quick' : 'doesn’t wait');
   expect(seen.join()).toMatch(/Load balancer\s+the cloud load balancer/);
   await expect(tour.getByRole('button', { name: 'Next: Your first Pod' })).toBeVisible();
-  const faults = page.getByRole('navigation', { name: 'toolbar' }).getByText('is powered off');
+  const faults = page.getByRole('button', { name: /^Heal: .* is powered off/ });
   await expect(faults).toHaveCount(2);
-  const isCut = (label: Element) =>
-    label.scrollWidth > label.clientWidth || label.scrollHeight > label.clientHeight + 2;
-  for (const label of await faults.all()) expect(await label.evaluate(isCut)).toBe(false);
   while ((await position.textContent()) !== '10 of 14step 6') await press('ArrowLeft');
   await expect(page.getByRole('region', { name: 'Inside the network' })).toContainText('HTTP 200');
   await expect(faults).toHaveCount(0);

@@ -107,8 +107,8 @@ async function rush(studio) {
 
 async function quorum(studio) {
   await studio.open('example=quorum');
-  await studio.press('Power off the leader');
-  await studio.page.getByRole('region', { name: 'active faults' }).waitFor();
+  await studio.press('Try: Power off the leader');
+  await studio.page.getByRole('button', { name: /^Heal: / }).waitFor();
   await studio.pass(5);
   await studio.choose('Messages', 'More panels');
   await studio.press('diagram', 'radio');
@@ -136,7 +136,7 @@ async function tools(studio) {
     await page.keyboard.press('Escape');
   };
   await studio.open(`example=self-healing&${SMALL}`);
-  await studio.press('Close this line');
+  await studio.choose('Hide these steps', /^All steps/);
   await studio.press('Close the browser');
   await studio.type('kubectl create deployment search --image=quay.io/keycloak/keycloak');
   await studio.pass(40);
@@ -213,7 +213,7 @@ async function canary(studio) {
 async function browser(studio) {
   await studio.open('example=rolling-update&controlPlanes=1');
   await studio.page.getByRole('tab', { name: 'Present' }).click();
-  await studio.press('Roll out 2.0');
+  await studio.press('Try: Roll out 2.0');
   await studio.pass(13);
   await studio.picture('browser');
 }
@@ -303,7 +303,7 @@ async function inside(studio) {
 async function helm(studio) {
   const { page } = studio;
   await studio.open(`example=self-healing&${SMALL}`);
-  await studio.press('Close this line');
+  await studio.choose('Hide these steps', /^All steps/);
   await studio.press('Close the browser');
   await studio.press('Work', 'tab');
   await studio.type(
