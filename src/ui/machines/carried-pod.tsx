@@ -1,4 +1,4 @@
-import { useEffect, useRef, type CSSProperties, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { targetName } from '../../observe/model/target.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
@@ -10,6 +10,7 @@ import { useRun, useRunState } from '../session/use-run.ts';
 import { useWorld } from '../session/use-world.ts';
 import type { Carried } from '../stores/view-store.ts';
 import css from './map.module.css';
+import { usePlacement } from './placement.ts';
 
 function whatFollows(host: string, controller: string | undefined): string {
   if (host === '') return 'The scheduler picks this Pod’s node, and then the Pod stays there.';
@@ -20,12 +21,13 @@ function whatFollows(host: string, controller: string | undefined): string {
 }
 
 /** A Pod that the user has lifted, and after the drop the commands that come closest to moving it. */
-export function CarriedPod({ carried, place }: { carried: Carried; place: CSSProperties }): ReactNode {
+export function CarriedPod({ carried }: { readonly carried: Carried }): ReactNode {
   const { pod, x, y, isDropped } = carried;
   const run = useRun();
   const world = useWorld('objects');
   const machines = useRunState((state) => state.machines);
   const card = useRef<HTMLElement>(null);
+  usePlacement(card, pod, carried);
   useEffect(() => {
     if (!isDropped) return undefined;
     const close = (): void => run.view.getState().set({ carried: undefined });
@@ -54,13 +56,12 @@ export function CarriedPod({ carried, place }: { carried: Carried; place: CSSPro
       {targetName(pod)}
     </div>
   );
-  return (
+  return createPortal(
     <>
-      {!isDropped && createPortal(lifted, document.body)}
+      {!isDropped && lifted}
       <section
         ref={card}
         className={css.consequence}
-        style={place}
         role={isDropped ? 'dialog' : 'status'}
         aria-label="Pods never move"
         tabIndex={-1}
@@ -77,6 +78,7 @@ export function CarriedPod({ carried, place }: { carried: Carried; place: CSSPro
               ),
           )}
       </section>
-    </>
+    </>,
+    document.body,
   );
 }

@@ -1,5 +1,6 @@
-import { Suspense, useEffect, useEffectEvent, type CSSProperties, type ReactNode, type RefObject } from 'react';
+import { Suspense, useEffect, useEffectEvent, useRef, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
+import type { Target } from '../../observe/model/target.ts';
 import { useInvites } from '../examples/opening.ts';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
@@ -7,11 +8,13 @@ import { acceptedIn, disarm } from '../palette/fault-drag.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
+import type { Point } from '../stores/map-layout.ts';
 import type { Drag, Pull } from '../stores/view-store.ts';
 import { announce } from '../base/announce.ts';
 import { Icon } from '../base/icons.tsx';
 import { useArmed } from './armed.ts';
 import css from './map.module.css';
+import { usePlacement } from './placement.ts';
 import { late } from '../widgets/boundary.tsx';
 
 const CarriedPod = late(async () => (await import('./carried-pod.tsx')).CarriedPod);
@@ -26,7 +29,7 @@ export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | n
   if (carried !== undefined)
     return (
       <Suspense>
-        <CarriedPod carried={carried} place={placeBeside(carried, pane)} />
+        <CarriedPod carried={carried} />
       </Suspense>
     );
   if (pull !== undefined) return <Pulled pull={pull} />;
@@ -36,7 +39,7 @@ export function Consequence({ pane }: { readonly pane: RefObject<HTMLElement | n
   return (
     <>
       {armed !== undefined && <Hint fault={fault} />}
-      {drag !== undefined && <Carried fault={fault} drag={drag} pane={pane} />}
+      {drag !== undefined && <Carried fault={fault} drag={drag} />}
     </>
   );
 }
@@ -69,24 +72,12 @@ function Hint({ fault }: { readonly fault: FaultKind }): ReactNode {
   );
 }
 
-/** Room that the card needs beside the pointer, in pixels. */
-const CARD = { width: 340, height: 244 };
-
-function placeBeside({ x, y }: Pick<Drag, 'x' | 'y'>, pane: RefObject<HTMLElement | null>): CSSProperties {
-  const { left = 0, top = 0, width = 0, height = 0 } = pane.current?.getBoundingClientRect() ?? {};
-  return {
-    left: Math.max(0, Math.min(x - left + 18, width - CARD.width)),
-    top: Math.max(0, Math.min(y - top + 26, height - CARD.height)),
-  };
-}
-
 interface CarriedProps {
   readonly fault: FaultKind;
   readonly drag: Drag;
-  readonly pane: RefObject<HTMLElement | null>;
 }
 
-function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
+function Carried({ fault, drag }: CarriedProps): ReactNode {
   const world = useTrace((state) => state.model.world);
   const target = drag.over ?? drag.refused;
   return (
@@ -102,7 +93,8 @@ function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
       ) : (
         <Card
           text={consequenceOf(world, fault, target)}
-          style={placeBeside(drag, pane)}
+          target={target}
+          pointer={drag}
           isRefused={drag.over === undefined}
         />
       )}
@@ -112,11 +104,12 @@ function Carried({ fault, drag, pane }: CarriedProps): ReactNode {
 
 interface CardProps {
   readonly text: Consequences;
-  readonly style: CSSProperties;
+  readonly target: Target;
+  readonly pointer?: Point;
   readonly isRefused?: boolean;
 }
 
-function Card({ text, style, isRefused = false }: CardProps): ReactNode {
+function Card({ text, target, pointer, isRefused = false }: CardProps): ReactNode {
   // The first line describes the fault, and the others predict.
   const invites = useInvites();
   const lines = text.lines.slice(0, useVeil() === undefined && !invites ? undefined : 1);
@@ -132,15 +125,18 @@ function Card({ text, style, isRefused = false }: CardProps): ReactNode {
     );
   });
   useEffect(() => speak(text.title), [text.title]);
-  return (
-    <section className={css.consequence} style={style} aria-label="preview, not applied yet">
+  const card = useRef<HTMLElement>(null);
+  usePlacement(card, target, pointer);
+  return createPortal(
+    <section ref={card} className={css.consequence} aria-label="preview, not applied yet">
       <h3>{text.title}</h3>
       <p>{first}</p>
       {predictions.length > 0 && <h4>What to expect</h4>}
       {predictions.map((line) => (
         <p key={line}>{line}</p>
       ))}
-    </section>
+    </section>,
+    document.body,
   );
 }
 
@@ -149,7 +145,7 @@ function Pulled({ pull }: { readonly pull: Pull }): ReactNode {
   const world = useTrace((state) => state.model.world);
   return (
     <>
-      <Card text={pullConsequence(world, machines, pull)} style={{ right: '1rem', bottom: '3.25rem' }} />
+      <Card text={pullConsequence(world, machines, pull)} target={{ kind: 'machine', host: pull.host }} />
       <footer className={css.keys}>
         <span>
           <kbd translate="no">Release</kbd>cut both ways

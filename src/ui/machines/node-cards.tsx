@@ -5,7 +5,7 @@ import { countStatuses } from '../selectors/pod-status.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { useView } from '../session/use-run.ts';
 import { cardLayoutOf, OPEN_CARD } from '../stores/card-layout.ts';
-import type { Box, Layout, Place } from '../stores/map-layout.ts';
+import { overlaps, type Box, type Layout, type Place } from '../stores/map-layout.ts';
 import type { MapView } from './map-view.ts';
 import type { Marks } from './marks.ts';
 import { NodeCard } from './node-card.tsx';
@@ -27,9 +27,6 @@ interface Props {
   readonly believer: string | undefined;
   readonly marksOf: (host: string) => Marks;
 }
-
-const overlaps = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** The cards of all nodes. A folded card opens when it is selected, and when the user zooms in. */
 export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }: Props): ReactNode {

@@ -129,6 +129,9 @@ function maxCardHeight(machines: Group, options: LayoutOptions): number {
 
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
 
+export const overlaps = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
 const withRole = (machines: Group, role: Role): MachineInfo[] => machines.filter((machine) => machine.role === role);
 
 export const runsApps = ({ role, isWorkerToo }: MachineInfo): boolean => role === 'worker' || isWorkerToo === true;
