@@ -7,7 +7,7 @@ import { useRun, useTrace, useView } from '../session/use-run.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
 import { Unveiled } from '../widgets/unveiled.tsx';
-import { leaveCutaway, lookInside } from './open.ts';
+import { leaveCutaway, lookInside, PROGRAMS } from './open.ts';
 import css from './parts/frame.module.css';
 
 const VIEWS: Readonly<Record<CutawayName, { tab: ReactNode; title: string; View: ComponentType }>> = {
@@ -55,13 +55,11 @@ const NEEDS: Readonly<Record<CutawayName, PartName>> = {
   scheduler: 'kube-scheduler',
 };
 
-const ICONS: Partial<Record<CutawayName, string>> = { network: 'kube-proxy', runtime: 'containerd' };
-
 const TABS = CUTAWAY_NAMES.map((value) => ({
   value,
   children: (
     <>
-      <ComponentIcon program={ICONS[value] ?? NEEDS[value]} />
+      <ComponentIcon program={PROGRAMS[value]} />
       {VIEWS[value].tab}
     </>
   ),
@@ -80,7 +78,7 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
     if (document.hasFocus() && document.activeElement === document.body) pane.current?.focus();
   }, []);
   return (
-    <main className={css.pane}>
+    <main className={css.pane} data-cutaway>
       <section ref={pane} className={css.cutaway} aria-label={title} tabIndex={-1} data-slide={isSlide}>
         <nav className={css.breadcrumb} aria-label="breadcrumb">
           <button type="button" aria-keyshortcuts="Escape" onClick={() => leaveCutaway(run)}>
