@@ -198,8 +198,12 @@ export function viewInApi(world: World, stored: StoredObject, ready: string): Po
   return view;
 }
 
-export const byAge = (a: PodView, b: PodView): number =>
-  a.createdAt - b.createdAt || (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
+/** Ties go by name, because a Pod that only its machine still knows has no key. */
+export function byAge(a: PodView, b: PodView): number {
+  if (a.createdAt !== b.createdAt) return a.createdAt - b.createdAt;
+  const [first, second] = [`${a.namespace}/${a.name}`, `${b.namespace}/${b.name}`];
+  return Number(first > second) - Number(first < second);
+}
 
 interface Identity extends Omit<PodView, 'shape' | 'old' | 'standIn'> {
   /** The label of its version, if a StatefulSet or DaemonSet controls it. */

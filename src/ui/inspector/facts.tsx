@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import { factsOf, type Peer } from './facts.ts';
-import { shorten } from '../machines/pod-grid.ts';
+import { abbreviated } from '../selectors/pod-name.ts';
 import type { Subject } from '../../explain/subject.ts';
 import { instant } from '../../observe/selectors/time-text.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
@@ -81,7 +81,7 @@ function Peers({ peers }: { readonly peers: readonly Peer[] }): ReactNode {
     <span className={css.peers}>
       {shown.map(({ name, target }, i) => (
         <button translate="no" key={i} type="button" className={css.link} title={name} onClick={() => select(target)}>
-          {target.kind === 'pod' ? shorten(name, LONGEST) : name}
+          {target.kind === 'pod' ? abbreviated(name, LONGEST) : name}
         </button>
       ))}
       {shown.length < peers.length && (

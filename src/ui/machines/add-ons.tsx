@@ -7,16 +7,16 @@ import { useFaultMarks } from '../session/use-fault-marks.ts';
 import { targetProps, type Marks } from './marks.ts';
 import { podProps, podTitle, type PodLook } from './pod-squares.tsx';
 import css from './pods.module.css';
-import { useTrailStop } from './trail-note.tsx';
+import { textWidth } from './text-fit.ts';
 
 const nameOf = ({ owner }: ShownPod): string => (owner === 'coredns' ? 'CoreDNS' : owner);
 const isWell = ({ shape }: ShownPod): boolean => shape === 'running' || shape === 'done';
 const isFailing = ({ shape }: ShownPod): boolean => shape === 'crash' || shape === 'pull';
 const isNetwork = ({ owner }: ShownPod): boolean =>
   ADDONS.some(({ part, name }) => part === 'pod-network' && name === owner);
-const widthOf = (pod: ShownPod): number => nameOf(pod).length * 6 + 32;
+export const nameWidth = (pod: ShownPod): number => textWidth(nameOf(pod), 11);
+const widthOf = (pod: ShownPod): number => nameWidth(pod) + 32;
 const MORE = 24;
-const TRAIL_NOTE_WIDTH = 96;
 
 /** Failing ones come first, and then DNS and the Pod network, which every application uses. */
 function rankOf(pod: ShownPod): number {
@@ -32,23 +32,24 @@ interface Props extends Marks {
   readonly pods: readonly ShownPod[];
   readonly host: string;
   readonly look: PodLook;
-  /** The width that the names share with the trail's note. The others are counted. */
+  /** The width for names. The others are counted. */
   readonly room?: number;
 }
 
 /** The cluster's own Pods on a node, by name. */
 export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): ReactNode {
-  const free = useTrailStop('kubelet', [host]) === undefined ? room : room - TRAIL_NOTE_WIDTH;
   const sorted = byImportance(pods);
   const widthUpTo = (count: number): number => sorted.slice(0, count).reduce((sum, pod) => sum + widthOf(pod), 0);
-  const fitsAll = widthUpTo(sorted.length) <= free;
-  const shown = sorted.filter((_, i) => fitsAll || widthUpTo(i + 1) <= free - MORE);
+  const fitsAll = widthUpTo(sorted.length) <= room;
+  const shown = sorted.filter((_, i) => fitsAll || widthUpTo(i + 1) <= room - MORE);
   const folded = sorted.slice(shown.length);
+  // Importance decides which are named, but they keep their order when one fails.
+  const named = pods.filter((pod) => shown.includes(pod));
   const faults = useFaultMarks();
   const faultsOn = ({ uid }: ShownPod) => marksOnPods(faults, [uid]);
   return (
     <>
-      {shown.map((pod) => (
+      {named.map((pod) => (
         <button
           key={pod.uid}
           type="button"
@@ -67,7 +68,7 @@ export function AddOns({ pods, host, look, room = Infinity, ...marks }: Props): 
           </span>
         </button>
       ))}
-      {free >= MORE && <MoreAddOns pods={folded} />}
+      {room >= MORE && <MoreAddOns pods={folded} />}
     </>
   );
 }

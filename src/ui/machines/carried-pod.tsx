@@ -1,4 +1,4 @@
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { targetName } from '../../observe/model/target.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
@@ -26,8 +26,7 @@ export function CarriedPod({ carried }: { readonly carried: Carried }): ReactNod
   const run = useRun();
   const world = useWorld('objects');
   const machines = useRunState((state) => state.machines);
-  const card = useRef<HTMLElement>(null);
-  usePlacement(card, pod, carried);
+  const card = usePlacement(pod, carried);
   useEffect(() => {
     if (!isDropped) return undefined;
     const close = (): void => run.view.getState().set({ carried: undefined });
@@ -39,7 +38,7 @@ export function CarriedPod({ carried }: { readonly carried: Carried }): ReactNod
       removeEventListener('pointerdown', press, true);
       releaseEscape();
     };
-  }, [run, isDropped]);
+  }, [run, card, isDropped]);
   const commandsOf = (target: Parameters<typeof actionsOf>[2], label: string): readonly string[] | undefined =>
     actionsOf(world, machines, target)?.buttons.find((action) => action.label === label)?.commands;
   const offers = [

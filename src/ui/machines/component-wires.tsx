@@ -17,7 +17,10 @@ export const ComponentWires = memo(function ComponentWires(props: { layout: Layo
     layout.table.rows.flatMap(({ program }) => {
       const connection = view.get(host)?.parts[program]?.connection;
       const path = connection && uplinkRoute(layout, host, program, connection.server);
-      return connection && path ? { id: `${host}/${program}`, path, ...connection } : [];
+      // A machine without power has no connections, and lines across its dark column would only be noise.
+      return connection && path && view.get(host)?.state !== 'off'
+        ? { id: `${host}/${program}`, path, ...connection }
+        : [];
     }),
   );
   for (const { name, isWorkerToo } of layout.machines) {

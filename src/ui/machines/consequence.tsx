@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useEffectEvent, useRef, type ReactNode, type RefObject } from 'react';
+import { Suspense, useEffect, useEffectEvent, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import type { Target } from '../../observe/model/target.ts';
 import { useInvites } from '../examples/opening.ts';
@@ -125,8 +125,7 @@ function Card({ text, target, pointer, isRefused = false }: CardProps): ReactNod
     );
   });
   useEffect(() => speak(text.title), [text.title]);
-  const card = useRef<HTMLElement>(null);
-  usePlacement(card, target, pointer);
+  const card = usePlacement(target, pointer);
   return createPortal(
     <section ref={card} className={css.consequence} aria-label="preview, not applied yet">
       <h3>{text.title}</h3>

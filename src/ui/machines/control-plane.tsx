@@ -3,16 +3,17 @@ import { memo, useMemo, type CSSProperties, type ReactNode } from 'react';
 import { reachOf, type Quorum } from '../../observe/diagnosis/reach.ts';
 import { ComponentIcon, Crown, Icon } from '../base/icons.tsx';
 import { useVeil } from '../stores/guide.ts';
-import { ADD_ON_ROW, etcdHosts, type Layout, type Place, type Row } from '../stores/map-layout.ts';
+import { etcdHosts, LABELS, type Layout, type Place, type Row } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
-import { AddOns, byImportance, MoreAddOns } from './add-ons.tsx';
+import { AddOns, byImportance, MoreAddOns, nameWidth } from './add-ons.tsx';
+import { faultIconsOf } from './chips.tsx';
 import css from './control-plane.module.css';
 import { Heartbeat } from './heartbeat.tsx';
 import { partText, type MachineView, type MapView, type PartView } from './map-view.ts';
 import { boxStyle, machineProps, partName, partProps, type Marks } from './marks.ts';
-import { FaultIcons } from './node-card.tsx';
 import type { PodLook } from './pod-squares.tsx';
 import { stable, useDerived } from './shown-map.ts';
+import { textWidth } from './text-fit.ts';
 import { TrailNote } from './trail-note.tsx';
 import { VersionTag } from './version-tag.tsx';
 
@@ -26,6 +27,7 @@ const JOBS: Readonly<Record<string, string>> = {
 };
 
 const LOW_ROW = 38;
+const ADD_ON_PILL = 24;
 
 /** The first column. A row's job gives way to news about it, or to the state of its selected replica. */
 export function RowLabels({ layout, view, selected }: { layout: Layout; view: MapView; selected: string }): ReactNode {
@@ -50,7 +52,7 @@ export function RowLabels({ layout, view, selected }: { layout: Layout; view: Ma
       <div
         className={css.label}
         data-low
-        style={boxStyle({ ...table, y: table.y + table.height - ADD_ON_ROW, height: ADD_ON_ROW })}
+        style={boxStyle({ ...table, y: table.y + table.height - table.addOnRow, height: ADD_ON_PILL })}
       >
         {table.columns.some(({ machine }) => !machine.isWorkerToo) && <b>Add-ons</b>}
       </div>
@@ -78,7 +80,7 @@ function Job({ program, machines, selected, quorum: { together, members, needed 
   // The builder asks which part does this job.
   if (isBuilding && machines.every(({ parts }) => parts[program]?.state === 'missing')) return null;
   return (
-    <TrailNote program={program} hosts={machines.map(({ machine }) => machine.name)}>
+    <TrailNote room={LABELS} program={program} hosts={machines.map(({ machine }) => machine.name)}>
       {part ? <small data-chosen>{partText(part)}</small> : <small>{JOBS[program]}</small>}
     </TrailNote>
   );
@@ -90,11 +92,14 @@ interface ColumnProps extends Marks {
   readonly view: MachineView;
   readonly look: PodLook;
   readonly isBeliever: boolean;
+  /** A chip stands where its news would. */
+  readonly isUnderChip: boolean;
 }
 
-export const Column = memo(function Column({ layout, place, view, look, isBeliever, ...marks }: ColumnProps) {
+export const Column = memo(function Column(props: ColumnProps) {
+  const { layout, place, view, look, isBeliever, isUnderChip, ...marks } = props;
   const { name: host, shortName = host, zone } = view.machine;
-  const { rows, rowHeight, radius } = layout.table;
+  const { rows, rowHeight, radius, addOnRow } = layout.table;
   const runsEtcd = etcdHosts(layout.machines).includes(host);
   const { trouble, node, parts, isBare } = view;
   const hasStopped = [parts['containerd'], parts['kube-proxy']].some((part) => part?.state === 'exited');
@@ -103,6 +108,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
   const remark = isBare ? 'Not in the cluster' : node?.isReady === false ? 'NotReady' : otherName;
   // A machine that has a card lists its add-ons there.
   const [addOn, ...otherAddOns] = layout.cards.has(host) ? [] : byImportance(view.pods);
+  const prefix = host.slice(0, -shortName.length);
   // The table has its own rows for the other programs.
   const opensNode = /^(machine:|pod:|component:.*\/(kubelet|containerd|kube-proxy)$)/.test(marks.selected);
   return (
@@ -115,7 +121,7 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
       {...machineProps(view, marks)}
     >
       <b translate="no" style={{ '--letters': shortName.length } as CSSProperties}>
-        {shortName !== host && <small>{host.slice(0, -shortName.length)}</small>}
+        {prefix !== '' && <small>{textWidth(prefix, 10) <= place.width - 4 && prefix}</small>}
         {shortName}
       </b>
       {layout.bands.length > 0 && <small title={zone}>zone {zone?.at(-1)}</small>}
@@ -138,16 +144,18 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
         );
       })}
       {addOn && view.state !== 'off' && (
-        <div className={css.addOns}>
+        <div className={css.addOns} style={{ height: addOnRow }} data-shows={addOnLook(nameWidth(addOn), place.width)}>
           <AddOns pods={[addOn]} host={host} look={look} {...marks} />
-          <MoreAddOns pods={otherAddOns} />
+          {addOnRow > ADD_ON_PILL + 10 && <MoreAddOns pods={otherAddOns} />}
         </div>
       )}
-      <span className={css.news}>
-        <FaultIcons view={view} />
-        {view.state === 'on' ? news : news && view.state}
-        {news === undefined && remark && <small>{remark}</small>}
-      </span>
+      {!isUnderChip && (
+        <span className={css.news}>
+          {faultIconsOf(view, [])}
+          {view.state === 'on' ? news : news && view.state}
+          {news === undefined && remark && <small>{remark}</small>}
+        </span>
+      )}
       {opensNode && parts['kubelet'] && !layout.cards.has(host) && (
         <div className={css.node} style={{ left: layout.table.x + layout.table.width - place.x }} data-node>
           <p>{host} also runs</p>
@@ -166,6 +174,11 @@ export const Column = memo(function Column({ layout, place, view, look, isBeliev
     </div>
   );
 });
+
+function addOnLook(name: number, column: number): 'both' | 'name' | 'icon' {
+  if (name + 24 <= column) return 'both';
+  return name + 8 <= column ? 'name' : 'icon';
+}
 
 interface TileProps extends Pick<Row, 'program'> {
   readonly part: PartView;

@@ -63,7 +63,7 @@ export function CardLanes({ card, outer, size, magnified, grid, traffic }: CardP
             x: x + width / 2 + (grid.hasNames ? shift : 0),
             up: `V${top + own}${y - top - own > 6 && grid.hasNames && receivers.includes(pod.uid) ? ARROW_UP : ''}`,
           }
-        : { x: x + width + 2, up: grid.hasNames ? `V${top + own / 2}h-2` : '' },
+        : { x: x + width + 2.5, up: grid.hasNames ? `V${top + own / 2}h-2.5` : '' },
     );
     const left = Math.min(source, ...stubs.map(({ x }) => x));
     return [

@@ -47,6 +47,7 @@ export interface MachineView {
 }
 
 export interface FaultMark {
+  readonly id: string;
   readonly icon: IconName;
   readonly text: string;
 }
@@ -254,7 +255,7 @@ const NO_MARKS: readonly FaultMark[] = [];
 
 function marksOf(world: World): Map<string, readonly FaultMark[]> {
   const marks = new Map<string, FaultMark[]>();
-  for (const { command, targets, text, outage, scope } of world.faults.values()) {
+  for (const { id, command, targets, text, outage, scope } of world.faults.values()) {
     // A fault on Pods marks the Pods.
     if (scope !== undefined) continue;
     const icon = faultKind(command.split(/\s/)[0] ?? '')?.icon;
@@ -263,7 +264,7 @@ function marksOf(world: World): Map<string, readonly FaultMark[]> {
       // Cut links and stopped machines have their own marks. A machine with a pending torn write is still on.
       const drawn =
         outage !== undefined && !(outage.stopped.includes(host) && world.machines.get(host)?.state === 'on');
-      if (!drawn) marks.set(host, [...(marks.get(host) ?? []), { icon, text }]);
+      if (!drawn) marks.set(host, [...(marks.get(host) ?? []), { id, icon, text }]);
     }
   }
   return marks;

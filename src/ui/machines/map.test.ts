@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LocalNode } from '../../api/protocols/local-cluster.ts';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
+import { byAge } from '../../observe/model/pods.ts';
 import { createWorld } from '../../observe/model/world.ts';
 import { cutsIn, faultsOnLink } from '../../observe/selectors/links.ts';
 import { REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
@@ -12,7 +13,8 @@ import { roundedPath, spanOf } from '../selectors/paths.ts';
 import type { ShownPod } from '../selectors/pod-status.ts';
 import { localMachines } from '../session/local-machines.ts';
 import { cardLayoutOf } from '../stores/card-layout.ts';
-import { layoutOf, machinesAfter, scaleFor, type Box, type Layout, type MachineInfo } from '../stores/map-layout.ts';
+import { machinesAfter } from '../stores/machines-after.ts';
+import { layoutOf, scaleFor, type Box, type Layout, type MachineInfo } from '../stores/map-layout.ts';
 import { podGridOf, podLines } from './pod-grid.ts';
 
 /** A cluster on the laptop. A second control plane node brings a load balancer. */
@@ -79,7 +81,7 @@ const TOPOLOGIES: JsonObject[] = [
 describe('the layout', () => {
   it.each([...TOPOLOGIES, { workers: 160 }])('has a place of its own for each part of %j', (topology) => {
     for (const layout of layoutsOf(topology)) {
-      const boxes = [...layout.places.values(), layout.entrance, layout.pending];
+      const boxes = [...layout.places.values(), layout.entrance, layout.pending, layout.pile];
       expect(layout.places.size).toBe(layout.machines.length);
       expect(overlapsIn(boxes)).toEqual([]);
       expect(boxes.filter((box) => !contains({ ...layout, x: 0, y: 0 }, box))).toEqual([]);
@@ -92,7 +94,7 @@ describe('the layout', () => {
       const { table, places, entrance, options } = layout;
       const names = { ...table, width: (table.columns[0]?.x ?? 0) - table.x };
       const boxes = [...places.values()].filter((place) => !table.columns.includes(place));
-      const texts = [names, layout.pending, ...boxes, ...(options.hasLoadBalancer ? [entrance] : [])];
+      const texts = [names, layout.pending, layout.pile, ...boxes, ...(options.hasLoadBalancer ? [entrance] : [])];
       // The first and the last machine of each role stand for the others.
       const hosts = layout.machines.filter((machine, i, all) =>
         [all[i - 1], all[i + 1]].some((next) => next?.role !== machine.role),
@@ -120,6 +122,20 @@ describe('the layout', () => {
     for (const { cards } of layoutsOf({ workers: 4 }))
       for (const card of cards.values()) expect(cardLayoutOf(card).kubelet).toBeDefined();
     expect(scaleFor(hostsOf({}), { width: 928, height: 268 }, false)).toBe(1);
+  });
+
+  it.each([
+    [1920, 630],
+    [1344, 630],
+    [1344, 900],
+    [2560, 500],
+  ])('fills a pane of %i × %i', (width, height) => {
+    const machines = hostsOf({ controlPlanes: 3, workers: 3 });
+    const scale = scaleFor(machines, { width, height }, false);
+    const layout = layoutOf(machines, { width: width / scale, height: height / scale, hasCloudController: true });
+    const gaps = [layout.table, layout.cards.get('worker-3')].map((box) => box && layout.height - box.y - box.height);
+    for (const gap of gaps) expect(gap).toBeLessThan(16);
+    expect(layout.width - layout.pile.x - layout.pile.width).toBeLessThan(16);
   });
 
   it('gives a control plane machine a card while it runs users’ Pods', () => {
@@ -153,28 +169,19 @@ describe('a card', () => {
 
   it('holds its parts and any number of Pods at every size', () => {
     for (const width of [20, 110, 280, 400, 720])
-      for (const height of [8, 26, 34, 50, 63, 64, 87, 88, 104, 116])
-        for (const hasNotes of [false, true]) {
-          const card = cardLayoutOf({ width, height }, hasNotes);
-          const { title, notes, kubelet, runtimeLabel, pods, proxy, rules } = card;
-          const boxes = [
-            title,
-            notes && { ...notes, y: notes.y + 2, height: 16 },
-            kubelet,
-            runtimeLabel,
+      for (const height of [8, 26, 34, 50, 63, 64, 87, 88, 104, 116, 280]) {
+        const card = cardLayoutOf({ width, height });
+        const { title, notes, kubelet, runtimeLabel, pods, proxy, rules } = card;
+        const boxes = [title, notes, kubelet, runtimeLabel, pods, proxy, rules].filter((box) => box !== undefined);
+        expect(overlapsIn(boxes), `${width} × ${height}`).toEqual([]);
+        for (const count of [1, 3, 9, 110]) {
+          const { places } = podGridOf(
+            Array.from({ length: count }, (_, i) => pod(`shop-${i}`)),
             pods,
-            proxy,
-            rules,
-          ].filter((box) => box !== undefined);
-          expect(overlapsIn(boxes), `${width} × ${height}`).toEqual([]);
-          for (const count of [1, 3, 9, 110]) {
-            const { places } = podGridOf(
-              Array.from({ length: count }, (_, i) => pod(`shop-${i}`)),
-              pods,
-            );
-            expect(places.filter((place) => !contains(pods, place)).length, `${count} in ${width} × ${height}`).toBe(0);
-          }
+          );
+          expect(places.filter((place) => !contains(pods, place)).length, `${count} in ${width} × ${height}`).toBe(0);
         }
+      }
   });
 
   it('names a Pod’s workload, and says its status only if that is news', () => {
@@ -183,8 +190,34 @@ describe('a card', () => {
     const crashed = pod('shop-6d8f7-f2gr8', { shape: 'crash', status: 'CrashLoopBackOff' });
     expect(linesOf(pod('shop-6d8f7-f2gr8'))).toEqual(['shop', 'f2gr8']);
     expect(linesOf(pod('shop-0'))).toEqual(['shop-0']);
-    expect(linesOf(crashed)).toEqual(['shop-…f2gr8', 'CrashLoopBackOff']);
+    expect(linesOf(crashed)).toEqual(['shop f2gr8', 'CrashLoopBackOff']);
     expect(linesOf(crashed, 20)).toEqual(['CrashLoopBackOff']);
+  });
+
+  it('says less in a small tile, and cuts no word', () => {
+    const linesOf = (shown: ShownPod, width: number, height: number): string[] =>
+      podLines({ pod: shown, x: 0, y: 0, width, height, isOnLane: true }, REAL_MARKS).map(({ text }) => text);
+    const crashed = pod('shop-6d8f7-f2gr8', { shape: 'crash', status: 'CrashLoopBackOff' });
+    const long = pod('recommendation-service-6d8f7-f2gr8', { owner: 'recommendation-service' });
+    expect(linesOf(crashed, 64, 46)).toEqual(['shop', 'CrashLoop', 'BackOff']);
+    expect(linesOf(crashed, 50, 30)).toEqual(['shop', 'crashed']);
+    expect(linesOf(long, 100, 46)).toEqual(['recommendation-', 'service', 'f2gr8']);
+    expect(linesOf(long, 50, 46)).toEqual(['f2gr8']);
+  });
+
+  it('keeps its Pods in reading order, however many rows they need', () => {
+    for (const count of [2, 3, 5, 40])
+      for (const height of [30, 60, 140]) {
+        const pods = Array.from({ length: count }, (_, i) => pod(`shop-${i}`));
+        const { places } = podGridOf(pods, { x: 0, y: 0, width: 100, height });
+        expect(places.toSorted((a, b) => a.y - b.y || a.x - b.x).map((place) => place.pod)).toEqual(pods);
+      }
+  });
+
+  it('keeps a Pod in its place when the API forgets it', () => {
+    const twin = (name: string, key: string) => pod(name, { key, namespace: 'default', createdAt: 1 });
+    const pods = [twin('a', '/registry/pods/default/a'), twin('b', '')];
+    expect(pods.toSorted(byAge)).toEqual(pods);
   });
 });
 

@@ -1,21 +1,21 @@
 import { memo, type ReactNode } from 'react';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { counted } from '../../observe/selectors/words.ts';
-import { ComponentIcon, Icon } from '../base/icons.tsx';
+import { ComponentIcon, Icon, type IconName } from '../base/icons.tsx';
 import type { ShownPod } from '../selectors/pod-status.ts';
-import { cardLayoutOf, type CardLayout } from '../stores/card-layout.ts';
+import { cardLayoutOf } from '../stores/card-layout.ts';
 import type { Box } from '../stores/map-layout.ts';
-import { AddOns } from './add-ons.tsx';
+import { CardHead, MIN_TITLE_FOR_VERSION } from './card-head.tsx';
+import { notesOf } from './card-notes.ts';
+import type { MapChip } from './chip-places.ts';
 import { Heartbeat } from './heartbeat.tsx';
 import { CardLanes } from './lanes.tsx';
-import { partText, type MachineView } from './map-view.ts';
+import type { MachineView, PartView } from './map-view.ts';
 import { boxStyle, machineProps, partName, partProps, type Marks } from './marks.ts';
 import css from './node-card.module.css';
-import { capacityText } from './node-status.ts';
 import { podGridOf } from './pod-grid.ts';
 import { PodSquares, type PodLook } from './pod-squares.tsx';
 import type { NodeTraffic } from './traffic.ts';
-import { TrailNote } from './trail-note.tsx';
 import { VersionTag } from './version-tag.tsx';
 
 interface Props extends Marks {
@@ -25,6 +25,7 @@ interface Props extends Marks {
   readonly magnified: number;
   readonly look: PodLook;
   readonly traffic: NodeTraffic | undefined;
+  readonly chips: readonly MapChip[] | undefined;
   readonly showsCapacity: boolean;
   /** It is selected, and covers its neighbours to show what it had folded. */
   readonly isOpen: boolean;
@@ -32,28 +33,29 @@ interface Props extends Marks {
   readonly isBeliever: boolean;
 }
 
-const MIN_TITLE_FOR_VERSION = 84;
+const STOP_SIGNS: Partial<Record<PartView['state'], IconName>> = { paused: 'pause', exited: 'close' };
 
 export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
-  const { view, box, magnified, look, traffic, isOpen, isBeliever, selected, aimed } = props;
+  const { view, box, magnified, look, traffic, chips = [], isOpen, isBeliever, selected, aimed } = props;
   const marks = { selected, aimed };
   const host = view.machine.name;
   const size = { width: box.width * magnified, height: box.height * magnified };
   const isBelief = look.stale !== undefined;
-  const status = statusOf(view, isBelief);
-  const notes = notesOf(view, props.showsCapacity || selected === `machine:${host}`);
-  const card = cardLayoutOf(size, notes.length > 0);
+  const showsCapacity = props.showsCapacity || selected === `machine:${host}`;
+  const notesWithout = (programs: readonly string[]) => notesOf(view, isBelief, showsCapacity, programs);
+  const card = cardLayoutOf(size);
   // An ingress controller stands among the applications while their requests pass through it.
   const isAddOn = ({ namespace, uid }: ShownPod): boolean =>
     isSystem(namespace) && !traffic?.served.pods.includes(uid) && !traffic?.failing.pods.includes(uid);
   const pods = view.pods.filter((pod) => !isAddOn(pod));
-  const grid = podGridOf(pods, card.pods, card.size !== 'tile');
+  const grid = podGridOf(pods, card.pods, card.size !== 'tile', look.largeFont);
   const part = (program: string, place: Box | undefined, more?: ReactNode): ReactNode => {
     const own = view.parts[program];
     if (own === undefined || place === undefined) return null;
+    const sign = view.state === 'on' ? STOP_SIGNS[own.state] : undefined;
     return (
       <button className={css[program]} style={boxStyle(place)} {...partProps(host, program, own, marks)}>
-        <ComponentIcon program={program} />
+        {sign ? <Icon name={sign} /> : <ComponentIcon program={program} />}
         <span translate="no">{partName(program)}</span>
         {more}
         {card.size === 'full' && <VersionTag part={own} />}
@@ -61,50 +63,25 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
     );
   };
   const fitsVersion = (card.title?.width ?? 0) >= MIN_TITLE_FOR_VERSION;
-  const inlineNotes = card.notes === undefined ? notes : [];
-  const used = [host, status.text, ...inlineNotes.map(({ text }) => text)].join().length * 6.6;
+  const summary = [host, view.trouble ?? [], notesWithout([]).map(({ texts }) => texts[0])].flat().join('\n');
+  const isFailing = view.trouble !== undefined || (view.node?.isFailing === true && (isBelief || !view.isBare));
   return (
     <div
       className={`nopan ${css.card}`}
       style={{ ...size, transform: `translate(${box.x}px, ${box.y}px) scale(${1 / magnified})` }}
       {...machineProps(view, marks)}
-      title={card.size === 'full' ? undefined : [host, status.text, ...notes.map(({ text }) => text)].join('\n')}
+      title={card.size === 'full' ? undefined : summary}
       data-size={card.size}
       data-open={isOpen || undefined}
       data-believer={isBeliever || undefined}
       data-trouble={
-        status.isBad || view.isSilent || view.faults.length > 0 || traffic?.failing.pods[0] !== undefined || undefined
+        isFailing || view.isSilent || view.faults.length > 0 || traffic?.failing.pods[0] !== undefined || undefined
       }
     >
-      {card.title && (
-        <div className={css.title} style={boxStyle(card.title)}>
-          <b translate="no">
-            <FaultIcons view={view} />
-            {card.size === 'full' && look.largeFont === undefined ? host : (view.machine.shortName ?? host)}
-          </b>
-          {card.size !== 'full' && fitsVersion && <VersionTag part={view.parts['kubelet']} />}
-          {card.size === 'row' && <Notes notes={[foldedNews(view, card, status, notes)]} />}
-          {card.size === 'full' && (
-            <>
-              <Notes notes={[status, ...inlineNotes]}>
-                <TrailNote program="kubelet" hosts={[host]} />
-              </Notes>
-              <AddOns
-                pods={view.state === 'off' ? [] : view.pods.filter(isAddOn)}
-                host={host}
-                look={look}
-                room={card.title.width - used - 24 - view.faults.length * 16}
-                {...marks}
-              />
-            </>
-          )}
-        </div>
-      )}
-      {card.notes && (
-        <div className={css.title} style={boxStyle(card.notes)}>
-          <Notes notes={notes} />
-        </div>
-      )}
+      <CardHead
+        addOns={view.state === 'off' ? [] : view.pods.filter(isAddOn)}
+        {...{ view, card, look, chips, notesWithout, ...marks }}
+      />
       {card.size === 'full' && card.kubelet && view.parts['kubelet']?.connection?.state === 'up' && (
         <i className={css.uplink} style={{ top: card.kubelet.y + card.kubelet.height / 2, width: card.kubelet.x }} />
       )}
@@ -132,78 +109,6 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
     </div>
   );
 });
-
-interface Note {
-  readonly text: string;
-  readonly isBad?: boolean;
-}
-
-function statusOf({ trouble, node, state, isBare }: MachineView, isBelief: boolean): Note {
-  if (trouble !== undefined) return { text: trouble, isBad: true };
-  if (node !== undefined && (isBelief || !isBare))
-    return { text: isBelief ? `Node ${node.status}` : node.status, isBad: node.isFailing };
-  return { text: isBelief ? 'no Node' : state === 'waiting' ? 'Not started' : 'Not in the cluster' };
-}
-
-function notesOf(
-  { machine, trouble, node, disks, outdated, isBare, isSilent }: MachineView,
-  showsCapacity: boolean,
-): Note[] {
-  const capacity = node && !isBare && trouble === undefined && capacityText(node, showsCapacity);
-  const told = node?.isReady ? 'The API still says Ready' : node?.status;
-  return [
-    ...(outdated ? [{ text: outdated, isBad: true }] : []),
-    ...(trouble && told ? [{ text: told, isBad: true }] : []),
-    ...(isSilent ? [{ text: 'No heartbeat', isBad: true }] : []),
-    ...(isBare && node ? [{ text: 'Its Node is still in the API' }] : []),
-    ...(node && node.name !== machine.name ? [{ text: `Node ${node.name}` }] : []),
-    ...(node?.taints ?? []).map((taint) => ({ text: `taint ${taint}` })),
-    ...(capacity ? [{ text: capacity }] : []),
-    ...(disks.length > 0 ? [{ text: counted(disks.length, 'disk') }] : []),
-  ];
-}
-
-/** A row has one short line, for the most important thing that it can't show. */
-function foldedNews({ parts }: MachineView, card: CardLayout, status: Note, notes: readonly Note[]): Note {
-  if (status.isBad) return status;
-  const boxes = { kubelet: card.kubelet, containerd: card.runtimeLabel, 'kube-proxy': card.proxy };
-  for (const program of ['kubelet', 'containerd', 'kube-proxy'] as const) {
-    const part = parts[program];
-    if (boxes[program] === undefined && (part?.state === 'exited' || part?.state === 'paused'))
-      return { text: `${partName(program)} ${partText(part)}`, isBad: true };
-  }
-  return notes[0] ?? status;
-}
-
-function Notes({ notes, children }: { readonly notes: readonly Note[]; readonly children?: ReactNode }): ReactNode {
-  return (
-    <div title={notes.map(({ text }) => text).join('\n')}>
-      {notes.map(({ text, isBad }, i) => (
-        <span key={i} data-bad={isBad || undefined}>
-          {text}
-        </span>
-      ))}
-      {children}
-    </div>
-  );
-}
-
-const MAX_ICONS = 3;
-
-export function FaultIcons({ view: { state, faults } }: Pick<Props, 'view'>): ReactNode {
-  return (
-    <>
-      {(state === 'off' || state === 'paused') && (
-        <Icon className={css.fault} name={state === 'off' ? 'power' : 'pause'} />
-      )}
-      {faults.slice(0, MAX_ICONS).map(({ icon, text }) => (
-        <span key={text} className={css.fault} title={text}>
-          <Icon name={icon} />
-        </span>
-      ))}
-    </>
-  );
-}
 
 /** The rules are no process. A click selects kube-proxy, which writes them. */
 function Rules({ box, writer, deadEnds }: { box: Box; writer: Box | undefined; deadEnds: number }): ReactNode {

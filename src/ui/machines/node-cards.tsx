@@ -6,6 +6,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import { useView } from '../session/use-run.ts';
 import { cardLayoutOf, OPEN_CARD } from '../stores/card-layout.ts';
 import { overlaps, type Box, type Layout, type Place } from '../stores/map-layout.ts';
+import type { MapChip } from './chip-places.ts';
 import type { MapView } from './map-view.ts';
 import type { Marks } from './marks.ts';
 import { NodeCard } from './node-card.tsx';
@@ -22,6 +23,7 @@ interface Props {
   readonly view: MapView;
   readonly look: PodLook;
   readonly traffic: Traffic;
+  readonly chips: readonly MapChip[];
   readonly lens: Lens | undefined;
   readonly showsCapacity: boolean;
   readonly believer: string | undefined;
@@ -29,7 +31,8 @@ interface Props {
 }
 
 /** The cards of all nodes. A folded card opens when it is selected, and when the user zooms in. */
-export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }: Props): ReactNode {
+export function NodeCards(props: Props): ReactNode {
+  const { layout, view, look, traffic, chips, lens, showsCapacity, believer, marksOf } = props;
   const cards = [...layout.cards.values()];
   const opened = useOpened(layout);
   const summary = useMemo(() => summaryOf(layout, view), [layout, view]);
@@ -40,6 +43,7 @@ export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, be
         const own = view.get(host);
         const magnified = lens !== undefined && overlaps(lens, place) ? lens.magnified : 1;
         const size = cardLayoutOf({ width: place.width * magnified, height: place.height * magnified }).size;
+        const ownChips = chips.filter((chip) => chip.host === host && chip.isOnCard);
         const isOpen = host === opened && size !== 'full';
         return (
           own && (
@@ -48,6 +52,7 @@ export function NodeCards({ layout, view, look, traffic, lens, showsCapacity, be
               view={own}
               box={isOpen ? openBox(layout, place, magnified) : place}
               traffic={traffic.nodes[host]}
+              chips={ownChips.length > 0 ? ownChips : undefined}
               isBeliever={host === believer}
               {...{ magnified, look, showsCapacity, isOpen }}
               {...marksOf(host)}

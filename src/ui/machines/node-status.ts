@@ -80,13 +80,14 @@ function requestsOf(stored: StoredObject | undefined): Record<string, number> {
 const GIBIBYTE = 1 << 30;
 const rounded = (value: number): number => Number(value.toFixed(2));
 
-/** `CPU 1.5 of 2 requested`. A resource appears when more than half of it is requested, or with `showsAll`. */
-export function capacityText({ requested: { cpu, memory } }: NodeView, showsAll: boolean): string | undefined {
+/** `CPU 1.5 of 2 requested`, and then shorter. A resource appears when more than half of it is requested, or with `showsAll`. */
+export function capacityTexts({ requested: { cpu, memory } }: NodeView, showsAll: boolean): string[] {
   const matters = ({ amount, allocatable }: typeof cpu): boolean => amount > allocatable / 2;
   const gibibytes = (bytes: number): number => Number((bytes / GIBIBYTE).toFixed(1));
   const parts = [
     (showsAll || matters(cpu)) && `CPU ${rounded(cpu.amount / 1_000)} of ${rounded(cpu.allocatable / 1_000)}`,
     (showsAll || matters(memory)) && `memory ${gibibytes(memory.amount)} of ${gibibytes(memory.allocatable)} Gi`,
   ].filter((part) => part !== false);
-  return parts.length === 0 ? undefined : `${parts.join(', ')} requested`;
+  const fuller = parts.at(cpu.amount / cpu.allocatable >= memory.amount / memory.allocatable ? 0 : -1);
+  return fuller === undefined ? [] : [`${parts.join(', ')} requested`, `${fuller} requested`, fuller];
 }

@@ -1,5 +1,5 @@
 // Finds a place for a drag's preview: near the pointer, and never on its target.
-import { useLayoutEffect, type RefObject } from 'react';
+import { useLayoutEffect, useRef, type RefObject } from 'react';
 import type { Target } from '../../observe/model/target.ts';
 import { centreOf, type Box, type Point, type Size } from '../stores/map-layout.ts';
 import { targetId } from '../stores/view-store.ts';
@@ -68,7 +68,8 @@ function boxesOf(element: Element): Box[] {
 }
 
 /** Keeps a card with `position: fixed` beside a target. Without a `pointer`, it follows the target while that is dragged. */
-export function usePlacement(card: RefObject<HTMLElement | null>, target: Target, pointer?: Point): void {
+export function usePlacement(target: Target, pointer?: Point): RefObject<HTMLElement | null> {
+  const card = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const place = (): void => {
       if (card.current === null) return;
@@ -86,4 +87,5 @@ export function usePlacement(card: RefObject<HTMLElement | null>, target: Target
     addEventListener(event, place, true);
     return () => removeEventListener(event, place, true);
   });
+  return card;
 }

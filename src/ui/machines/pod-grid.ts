@@ -1,8 +1,8 @@
 // Fits a node's Pods into an area: as tiles with names while they fit, and then as squares.
 import { STAND_IN, type PodMarks } from '../../observe/selectors/pod-marks.ts';
-import { abbreviated } from '../selectors/pod-name.ts';
-import { statusText, type ShownPod } from '../selectors/pod-status.ts';
-import type { Box } from '../stores/map-layout.ts';
+import { statusParts, statusText, type ShownPod } from '../selectors/pod-status.ts';
+import type { Box, Size } from '../stores/map-layout.ts';
+import { textWidth } from './text-fit.ts';
 
 export interface PodPlace extends Box {
   readonly pod: ShownPod;
@@ -17,29 +17,43 @@ export interface PodGrid {
   readonly caption?: Box | undefined;
 }
 
-const TILE = { width: 96, height: 46 };
+const TILE = { width: 116, height: 52 };
 const MIN_TILE = { width: 40, height: 15 };
 const MAX_SQUARE = 26;
 const CAPTION = 16;
 
-/** Rows fill from the bottom, where the lane is. */
-export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = true): PodGrid {
+const TILE_GAP = 5;
+const MIN_STACKED_TILE = 24;
+
+/** Pods stand in reading order, oldest first, however many rows they need. The last row stands on the lane. */
+export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = true, largeFont?: number): PodGrid {
   const place = (columns: number, width: number, height: number, gap: number): PodPlace[] =>
     pods.map((pod, i) => {
-      const row = Math.floor(i / columns);
-      const [x, y] = [area.x + (i % columns) * (width + gap), area.y + area.height - height - row * (height + gap)];
-      return { pod, x, y, width, height, isOnLane: row === 0 };
+      const rowsBelow = Math.ceil(pods.length / columns) - 1 - Math.floor(i / columns);
+      const x = area.x + (i % columns) * (width + gap);
+      const y = area.y + area.height - height - rowsBelow * (height + gap);
+      return { pod, x, y, width, height, isOnLane: i + columns >= pods.length };
     });
+  const tiles: (Size & { columns: number })[] = [];
   for (let rows = 1; mayHaveNames && rows <= pods.length; rows++) {
-    const height = Math.min(TILE.height, Math.floor((area.height + 4) / rows) - 4);
-    if (height < (rows === 1 ? MIN_TILE.height : 24)) break;
+    const height = Math.min(TILE.height, Math.floor((area.height + TILE_GAP) / rows) - TILE_GAP);
+    if (height < (rows === 1 ? MIN_TILE.height : MIN_STACKED_TILE)) break;
     const columns = Math.ceil(pods.length / rows);
-    const width = Math.min(TILE.width, Math.floor((area.width + 4) / columns) - 4);
-    const fitsAnotherRow = (rows + 1) * 32 <= area.height + 4;
-    if (width >= (fitsAnotherRow && columns > 1 ? 72 : MIN_TILE.width))
-      return { places: place(columns, width, height, 4), hasNames: true };
+    const width = Math.min(TILE.width, Math.floor((area.width + TILE_GAP) / columns) - TILE_GAP);
+    if (width >= MIN_TILE.width) tiles.push({ columns, width, height });
   }
-  const above = area.height >= 44 ? { ...area, height: CAPTION } : undefined;
+  // Only the names decide, so that no Pod moves when its status changes.
+  const holdsNames = ({ width, height }: Size): boolean =>
+    pods.every(({ owner }) => (height >= 40 ? halves(owner) : [owner]).every((line) => fontFor(line, width) >= GOOD_FONT));
+  const holdsLargeSuffix = ({ width }: Size): boolean =>
+    largeFont !== undefined && fontFor('x4k2p', width, true) >= largeFont;
+  const tile =
+    tiles.find(holdsLargeSuffix) ??
+    tiles.find((size) => size.width >= 72 && size.height >= 40 && holdsNames(size)) ??
+    tiles.find(holdsNames) ??
+    tiles[0];
+  if (tile) return { places: place(tile.columns, tile.width, tile.height, TILE_GAP), hasNames: true };
+  const above = area.height >= 38 ? { ...area, height: CAPTION } : undefined;
   const height = area.height - (above ? CAPTION : 0);
   const gapOf = (step: number): number => (step >= 10 ? 2 : step >= 3 ? 1 : 0);
   const fitting = (length: number, step: number): number => Math.floor((length + gapOf(step)) / step);
@@ -59,45 +73,72 @@ export interface PodLine {
   readonly isMono: boolean;
 }
 
-/** The average width of a character, as a share of the font size. */
-const CHARACTER = 0.57;
+const GOOD_FONT = 10;
 const MIN_FONT = 9;
+const MONO_CHARACTER = 0.6;
 /** Controllers end a Pod's name with five random characters. */
 const SUFFIX = /-([a-z0-9]{5})$/;
 
-/** The workload, and below it the Pod's status if that is news, or else the end of its name. A low tile has one line. */
+/** The largest font in which a text fits a tile of this width. */
+function fontFor(text: string, width: number, isMono = false): number {
+  return (width - 5) / (isMono ? text.length * MONO_CHARACTER : textWidth(text, 1));
+}
+
+/** Breaks a name or a status between its words, as near to the middle as possible. */
+function halves(text: string): string[] {
+  const parts = statusParts(text).flatMap((part) => part.split(/(?<=[- ])/));
+  const splits = parts.slice(1).map((_, i) => [
+    parts
+      .slice(0, i + 1)
+      .join('')
+      .trim(),
+    parts.slice(i + 1).join(''),
+  ]);
+  const longest = (lines: string[]): number => Math.max(...lines.map((line) => line.length));
+  return splits.toSorted((a, b) => longest(a) - longest(b))[0] ?? [text];
+}
+
+/** The workload, and below it the Pod's status if that is news, or else the end of its name. A small tile says less. */
 export function podLines(
   { pod, width, height }: PodPlace,
   marks: PodMarks,
   hold?: string,
   largeFont?: number,
 ): PodLine[] {
-  const room = width - 6;
-  const line = (text: string, size: number, isMono = false): PodLine => {
-    const fitted = Math.max(MIN_FONT, Math.min(size, room / text.length / CHARACTER));
-    return { text: shorten(text, Math.floor(room / fitted / CHARACTER + 0.01)), size: fitted, isMono };
+  const { name, owner, shape } = pod;
+  const suffix = name === owner ? undefined : SUFFIX.exec(name)?.[1];
+  const news = shape === 'running' ? (hold ?? (pod.standIn ? STAND_IN : undefined)) : statusText(pod, marks);
+  const word = shape === 'pull' ? 'no image' : marks[shape].word;
+  const isLarge = largeFont !== undefined && height >= largeFont + 4;
+  const end = suffix ?? name.slice(name.lastIndexOf('-') + 1);
+  const names =
+    suffix === undefined
+      ? [[name], halves(name), [end]]
+      : [[owner, suffix], [...halves(owner), suffix], ...(isLarge ? [] : [[`${owner} ${suffix}`], [owner]]), [suffix]];
+  const withNews = (status: string): string[][] => [
+    ...(isLarge ? [[suffix ?? name, status]] : [[suffix ? `${owner} ${suffix}` : name, status]]),
+    [owner, status],
+    [owner, ...halves(status)],
+    [...halves(owner), status],
+    [end, status],
+    [end, ...halves(status)],
+    ...(isLarge ? [] : [[`${owner} ${status}`]]),
+    [status],
+    halves(status),
+  ];
+  const statuses = news === undefined ? [] : [news, ...(shape === 'running' ? [] : [word])];
+  const sizes = (texts: string[]): PodLine[] =>
+    texts.map((text, i) => {
+      const isMono = text === suffix;
+      const usual = i === 0 && height >= 36 ? 13 : 11;
+      const size = Math.min(isLarge ? largeFont : usual, fontFor(text, width, isMono));
+      return { text, size, isMono };
+    });
+  const maxLines = Math.max(1, Math.floor(isLarge ? (height - 4) / largeFont : height / 12.5));
+  const best = (choices: string[][]): PodLine[] | undefined => {
+    const all = choices.filter(({ length }) => length <= maxLines).map(sizes);
+    const atLeast = (font: number) => all.find((lines) => lines.every(({ size }) => size >= font));
+    return (isLarge ? atLeast(largeFont) : undefined) ?? atLeast(GOOD_FONT) ?? atLeast(MIN_FONT);
   };
-  const news = pod.shape === 'running' ? (hold ?? (pod.standIn ? STAND_IN : undefined)) : statusText(pod, marks);
-  const suffix = pod.name === pod.owner ? undefined : SUFFIX.exec(pod.name)?.[1];
-  const name = abbreviated(pod.name, Math.floor(room / 11 / CHARACTER));
-  const short = name.startsWith('…') ? pod.owner : name;
-  if (largeFont !== undefined && height >= largeFont + 4) {
-    const own = line(news ?? suffix ?? pod.name, largeFont, news === undefined && suffix !== undefined);
-    const hasSecondLine = height >= 2 * largeFont + 4 && (news ?? suffix) !== undefined;
-    return hasSecondLine ? [line(news === undefined ? pod.owner : (suffix ?? pod.name), largeFont), own] : [own];
-  }
-  if (height < 27) {
-    const both = `${pod.owner} ${news}`;
-    return [line(news === undefined ? short : both.length * 10 * CHARACTER <= room ? both : news, 11)];
-  }
-  const size = height >= 36 ? 13 : 12;
-  if (news !== undefined) return [line(short, size - 1), line(news, 11)];
-  return suffix === undefined ? [line(pod.name, size)] : [line(pod.owner, size), line(suffix, 11, true)];
-}
-
-export function shorten(text: string, most: number): string {
-  if (text.length <= most) return text;
-  const kept = Math.max(2, most - 1);
-  const head = Math.ceil(kept / 2);
-  return `${text.slice(0, head)}…${text.slice(text.length - (kept - head))}`;
+  return best(statuses.flatMap(withNews)) ?? best(names) ?? [];
 }

@@ -8,19 +8,21 @@ interface Props {
   readonly size: number;
   /** Default: a square. */
   readonly width?: number;
+  /** Text tells its state, and would run into an arrow or a tick. */
+  readonly hasText?: boolean;
   /** See `colourOf`. */
   readonly colour?: number;
 }
 
 /** The mark of one pod. Fill and shape tell its state; colour alone never does. A machine without power sets `--pod-off`. */
-export function PodMark({ shape, size, width = size, colour = NO_COLOUR }: Props): ReactNode {
+export function PodMark({ shape, size, width = size, hasText = false, colour = NO_COLOUR }: Props): ReactNode {
   const paints: Readonly<Record<Paint, string>> = {
     app: `var(--pod-off, var(--app-${colour}))`,
     // White text needs the darker vermilion.
-    fault: width > size ? 'var(--fault)' : 'var(--phase-crash)',
+    fault: hasText ? 'var(--fault)' : 'var(--phase-crash)',
     faint: 'var(--pod-off, var(--phase-unknown))',
   };
-  return partsOf(shape, width, size).map((part, i) => (
+  return partsOf(shape, width, size, hasText).map((part, i) => (
     <path
       key={i}
       d={part.d}

@@ -13,14 +13,15 @@ export interface Part {
   readonly opacity?: number;
 }
 
-/** Each state has its own shape, so that colour is never the only sign. A mark that is wider than high has text inside. */
-export function partsOf(shape: PodShape, width: number, height: number): readonly Part[] {
+/** Each state has its own shape, so that colour is never the only sign. */
+export function partsOf(shape: PodShape, width: number, height: number, hasText: boolean): readonly Part[] {
   const thin = Math.min(1.25, height / 8);
   const edge = (stroke: Paint, line: number): Part => ({
     d: frame(width, height, line / 2),
     stroke,
     width: line,
   });
+  const signs = (paint: Paint, path: Sign): Part[] => (hasText ? [] : [sign(paint, width, height, path)]);
   switch (shape) {
     case 'running':
       return [{ d: frame(width, height, 0), fill: 'app' }];
@@ -29,14 +30,14 @@ export function partsOf(shape: PodShape, width: number, height: number): readonl
     case 'unready':
       return [edge('app', Math.min(3, height / 4))];
     case 'pull':
-      return [edge('fault', thin * 1.3), sign('fault', width, height, ARROW)];
+      return [edge('fault', thin * 1.3), ...signs('fault', ARROW)];
     case 'done':
-      return [edge('faint', thin), sign('faint', width, height, TICK)];
+      return [edge('faint', thin), ...signs('faint', TICK)];
     case 'unknown':
       return [{ ...edge('faint', thin), dash: [Math.min(4, height * 0.21), Math.min(3, height * 0.16)] }];
     case 'terminating': {
       const d = stripes(width, height);
-      return [edge('app', thin), { d, stroke: 'app', width: thin * 1.6, opacity: width > height ? 0.3 : 1 }];
+      return [edge('app', thin), { d, stroke: 'app', width: thin * 1.6, opacity: hasText ? 0.2 : 1 }];
     }
     case 'crash': {
       const notch = Math.min(9, height * 0.36);
@@ -44,9 +45,6 @@ export function partsOf(shape: PodShape, width: number, height: number): readonl
     }
   }
 }
-
-/** Room for the arrow or the tick in front of a pod's name. */
-const SIGN = 9;
 
 function frame(width: number, height: number, inset: number): string {
   const r = Math.min(4, height / 7);
@@ -62,7 +60,7 @@ const ARROW: Sign = (x, y, r) =>
 const TICK: Sign = (x, y, r) => `M${x - r * 0.9} ${y}l${r * 0.6} ${r * 0.7}l${r * 1.1} ${-r * 1.5}`;
 
 function sign(stroke: Paint, width: number, height: number, path: Sign): Part {
-  const d = width > height ? path(SIGN - 1.5, height * 0.33, 3.5) : path(width / 2, height / 2, height / 4);
+  const d = path(width / 2, height / 2, Math.min(width, height) / 4);
   return { d, stroke, width: Math.min(1.5, height / 9) };
 }
 

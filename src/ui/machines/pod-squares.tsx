@@ -14,6 +14,7 @@ import { boxStyle, type Marks } from './marks.ts';
 import { podLines, type PodGrid, type PodPlace } from './pod-grid.ts';
 import { PodMark } from './pod-mark.tsx';
 import css from './pods.module.css';
+import { fitLine } from './text-fit.ts';
 
 /** How the map shows Pods at the moment. */
 export interface PodLook {
@@ -36,6 +37,7 @@ interface Props extends Marks {
 
 /** Smaller squares can't be hit, so a click selects their machine. */
 const MIN_TARGET = 6;
+const CAPTION_GAP = 8;
 
 /** A machine's Pods. */
 export function PodSquares({ grid, host, look, held, selected, aimed }: Props): ReactNode {
@@ -124,7 +126,7 @@ const Square = memo(function Square({
   // Voice control finds a Pod by its visible text. If that is shortened, the full name becomes the description.
   const visible = lines.map(({ text }) => text).join(' ');
   const isShortened = !title.replace(':', '').includes(visible);
-  const lineHeight = Math.min((largeFont ?? 14) + 1, height / 2 - 1);
+  const lineHeight = Math.min((largeFont ?? 14) + 1, (height - 2) / lines.length);
   const isAnswering = useIsAnswering(pod.uid);
   return (
     <g
@@ -139,7 +141,7 @@ const Square = memo(function Square({
       {...podProps(pod, host)}
     >
       <title>{title}</title>
-      <PodMark shape={pod.shape} size={height} width={width} colour={colour} />
+      <PodMark shape={pod.shape} size={height} width={width} colour={colour} hasText={lines.length > 0} />
       {lines.map(({ text, size, isMono }, i) => (
         <Fragment key={i}>
           <text
@@ -221,16 +223,17 @@ function Workloads({ box, pods, host }: { readonly box: Box; readonly pods: Show
     event.stopPropagation();
     run.view.getState().select(workloadOf(run.trace.getState().model.world, own, host));
   };
+  const workloads = [...new Set(pods.map(({ owner }) => owner))].map((name) => {
+    const own = pods.filter(({ owner }) => owner === name);
+    return { name, own, texts: [`${name} ×${own.length}`] };
+  });
   return (
     <div className={css.workloads} style={boxStyle(box)}>
-      {[...new Set(pods.map(({ owner }) => owner))].map((name) => {
-        const own = pods.filter(({ owner }) => owner === name);
-        return (
-          <button key={name} type="button" onClick={(event) => choose(event, own)}>
-            {name} ×{own.length}
-          </button>
-        );
-      })}
+      {fitLine(workloads, box.width + CAPTION_GAP, 11, () => CAPTION_GAP).map(({ name, own, text }) => (
+        <button key={name} type="button" onClick={(event) => choose(event, own)}>
+          {text}
+        </button>
+      ))}
     </div>
   );
 }

@@ -7,12 +7,15 @@ import { useInvites } from '../examples/opening.ts';
 import { FollowOverlay } from '../follow/follow.tsx';
 import type { TrailStop } from '../follow/trail.ts';
 import { targetAt } from '../palette/fault-drag.ts';
+import { Pile } from '../pile/pile.tsx';
 import { useIsUntouched, useRun, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { HEADING, type Layout } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import { targetId } from '../stores/view-store.ts';
 import { Boundary, inCard, late } from '../widgets/boundary.tsx';
+import { chipsAboveTable, SMALL_CHIP_TEXT } from './chip-places.ts';
+import { PlacedChip, useChips } from './chips.tsx';
 import { useChosenPods } from './chosen-pods.ts';
 import { ComponentWires } from './component-wires.tsx';
 import { Column, RowLabels } from './control-plane.tsx';
@@ -87,6 +90,9 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
   const showsTrail = !useIsUntouched() && !isFollowing && !isBelief && veil !== 'prediction' && !isVeiled;
   const handlers = useTargets(useInvites() && options.isUpright === true);
   const cloud = view.get('cloud');
+  const chips = useChips(layout, isBelief);
+  const tableChips = chipsAboveTable(layout, chips);
+  const disturbed = useMemo(() => chips.flatMap(({ link }) => link ?? []), [chips]);
   return (
     <div
       className={css.scene}
@@ -109,11 +115,20 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
               key={name}
               view={own}
               isBeliever={name === believer}
+              isUnderChip={tableChips.some(({ x, width }) => x < place.x + place.width - 8 && place.x + 8 < x + width)}
               {...{ layout, place, look, ...marksOf(name) }}
             />
           )
         );
       })}
+      {tableChips.map((chip) => (
+        <PlacedChip
+          key={chip.id}
+          chip={chip}
+          size={SMALL_CHIP_TEXT}
+          style={{ left: chip.x, top: table.y - HEADING + 2 }}
+        />
+      ))}
       <h2 className={css.heading} style={{ left: nodes.x, top: nodes.y - HEADING }}>
         {table.columns.some(({ machine }) => layout.cards.has(machine.name)) ? 'Nodes' : 'Workers'}
       </h2>
@@ -128,7 +143,7 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
         </div>
       ))}
       <ComponentWires layout={layout} view={view} />
-      <Wires layout={layout} cuts={cuts} pulled={pulled} links={links} selected={idOf(selected)} aimed={idOf(aimed)} />
+      <Wires {...{ layout, cuts, pulled, links, disturbed }} selected={idOf(selected)} aimed={idOf(aimed)} />
       <OuterLanes layout={layout} lanes={traffic.lanes} />
       {showsTrail && (
         <Boundary part="The command’s trail" frame={inCard}>
@@ -137,7 +152,7 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
       )}
       {!isFollowing && <Packets layout={layout} />}
       <TrailContext value={trail}>
-        <NodeCards {...{ layout, view, look, traffic, lens, showsCapacity, believer, marksOf }} />
+        <NodeCards {...{ layout, view, look, traffic, chips, lens, showsCapacity, believer, marksOf }} />
       </TrailContext>
       {layout.machines.map(({ name: host, role }) => {
         const [own, box] = [view.get(host), places.get(host)];
@@ -145,10 +160,24 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
           role in SITE_NAMES &&
           own &&
           isOnMap(own) &&
-          box && <Site key={host} view={own} box={box} role={role} {...marksOf(host)} />
+          box && (
+            <Site
+              key={host}
+              view={own}
+              box={box}
+              role={role}
+              chips={layout.sitesWithChips.includes(role) ? chips : undefined}
+              {...marksOf(host)}
+            />
+          )
         );
       })}
       {cloud && options.hasLoadBalancer && <Site view={cloud} box={entrance} role="entrance" {...marksOf('cloud')} />}
+      {!isBelief && (
+        <div className={`nopan ${css.pile}`} style={boxStyle(layout.pile)}>
+          <Pile />
+        </div>
+      )}
       <WaitingPods scale={scale} pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
       <FollowOverlay layout={layout} />
     </div>

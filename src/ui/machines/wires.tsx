@@ -59,13 +59,18 @@ interface Props extends Marks {
   /** The machine that the user is dragging away. Its links would be cut. */
   readonly pulled: string | undefined;
   readonly links: readonly UsedLink[];
+  /** The links that have a fault of their own. */
+  readonly disturbed: readonly Link[];
 }
+
+const isAmong = (links: readonly Link[], { a, b }: Link): boolean =>
+  links.some((link) => (link.a === a && link.b === b) || (link.a === b && link.b === a));
 
 const BOTH_WAYS = 'M-4.5 6.5-1-6.5M1 6.5 4.5-6.5';
 /** An arrow that ends at a bar. */
 const ONE_WAY = 'M-8 0H-1M-4.5-3.5-1 0-4.5 3.5M3-6.5V6.5';
 
-export const Wires = memo(function Wires({ layout, cuts, pulled, links, ...marks }: Props): ReactNode {
+export const Wires = memo(function Wires({ layout, cuts, pulled, links, disturbed, ...marks }: Props): ReactNode {
   const { selected } = marks;
   const { wires, cutOf } = useMemo(() => {
     const byEnds = new Map(cuts.flatMap((cut) => [`${cut.a}|${cut.b}`, `${cut.b}|${cut.a}`].map((id) => [id, cut])));
@@ -74,6 +79,7 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, links, ...marks
     const marked = new Set([...usual].filter(cutOf).map(({ a }) => a));
     const isShown = (link: UsedLink): boolean =>
       usual.has(link) ||
+      isAmong(disturbed, link) ||
       selected === `link:${link.a}|${link.b}` ||
       (link.state !== undefined &&
         selected === `machine:${link.b}` &&
@@ -86,7 +92,7 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, links, ...marks
         !marked.has(link.b) &&
         cuts.length <= layout.table.columns.length);
     return { cutOf, wires: links.filter(isShown).flatMap((link) => wireOf(layout, link) ?? []) };
-  }, [layout, cuts, selected, links]);
+  }, [layout, cuts, selected, links, disturbed]);
   const cutsAt = (host: string): number => cuts.filter(({ a, b }) => a === host || b === host).length;
   const isThreatened = ({ a, b }: Link): boolean => a === pulled || b === pulled;
   const stateOf = (wire: Wire) => (cutOf(wire) ? 'broken' : (wire.state ?? 'idle'));
@@ -128,6 +134,11 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, links, ...marks
         ))}
       </svg>
       <svg className={`${css.lines} ${css.above}`} aria-hidden="true">
+        {wires
+          .filter((wire) => isAmong(disturbed, wire) && cutOf(wire) === undefined)
+          .map(({ a, b, path }) => (
+            <path key={`slow ${a}|${b}`} className={css.wire} d={roundedPath(path, 5)} data-wire="disturbed" />
+          ))}
         {wires.map((wire) => {
           const cut = cutOf(wire);
           if (cut === undefined && !isThreatened(wire)) return null;

@@ -8,7 +8,7 @@ export type CardSize = 'full' | 'row' | 'tile';
 export interface CardLayout {
   readonly size: CardSize;
   readonly title?: Box | undefined;
-  /** A line for taints and capacity. Without it, they follow the title. */
+  /** A line for the status, taints and capacity, kept free so that nothing moves. Without it, they follow the title. */
   readonly notes?: Box | undefined;
   readonly kubelet?: Box | undefined;
   readonly runtime?: Box;
@@ -24,21 +24,24 @@ export interface CardLayout {
 
 const PADDING = 8;
 const RULES = 80;
-const KUBELET = 58;
+const KUBELET = 54;
 const RUNTIME_LABEL = 56;
+const TITLE_END = 27;
+/** The title and the notes. */
+const TALL_HEAD = 42;
 const MIN_WIDTH = 270;
 const MIN_FULL_HEIGHT = 50;
 /** A folded card opens to this size when it is selected. */
-export const OPEN_CARD: Size = { width: 440, height: 116 };
+export const OPEN_CARD: Size = { width: 440, height: 124 };
 
-export function cardLayoutOf({ width, height }: Size, hasNotes = false): CardLayout {
+export function cardLayoutOf({ width, height }: Size): CardLayout {
   if (width < MIN_WIDTH || height < 24) return tileLayout(width, height);
   const isFull = height >= MIN_FULL_HEIGHT;
   const isTall = height >= 88;
   const bottom = height - (height >= 64 ? 5 : 2);
   const lane = bottom - (height >= 64 ? 8 : 5);
   // From the lane up to the Pods.
-  const stub = height >= (hasNotes ? 104 : 88) ? 9 : height >= 64 ? 4 : 3;
+  const stub = height >= 104 ? 9 : height >= 64 ? 4 : 3;
   const rulesHeight = isTall ? 30 : Math.min(26, isFull ? (lane - 10) / 2 : lane - 6);
   const rules = {
     x: width - PADDING - RULES,
@@ -47,15 +50,19 @@ export function cardLayoutOf({ width, height }: Size, hasNotes = false): CardLay
     height: rulesHeight,
   };
   const proxyHeight = Math.min(24, rulesHeight);
-  const proxy = { ...rules, y: Math.max(2, rules.y - proxyHeight - 7), height: proxyHeight };
-  const titleWidth = isFull ? (proxy.y >= 26 ? width : rules.x) - 2 * PADDING : width >= 440 ? 124 : 84;
-  const title = { x: PADDING, y: 0, width: titleWidth, height: isFull ? (height >= 64 ? 26 : 20) : height };
-  const notes = isTall && hasNotes ? { x: PADDING, y: 24, width: rules.x - 2 * PADDING, height: 18 } : undefined;
-  const top = isFull ? title.height + (notes ? 18 : 0) : 2;
+  // If it can, kube-proxy gets lower and leaves the title the card's whole width.
+  const proxyTop = Math.max(rules.y >= TITLE_END + 24 ? TITLE_END : 2, rules.y - proxyHeight - 7);
+  const proxy = { ...rules, y: proxyTop, height: Math.min(proxyHeight, rules.y - proxyTop - 2) };
+  const titleWidth = isFull ? (proxy.y >= TITLE_END ? width : rules.x) - 2 * PADDING : width >= 440 ? 124 : 84;
+  const line = height >= 64 ? { y: 3, height: TITLE_END - 3 } : { y: 0, height: 20 };
+  const title = { x: PADDING, width: titleWidth, ...(isFull ? line : { y: 0, height }) };
+  const notesWidth = (proxy.y >= TALL_HEAD ? width : rules.x) - 2 * PADDING;
+  const notes = isTall ? { x: PADDING, y: TITLE_END, width: notesWidth, height: 14 } : undefined;
+  const head = isTall ? TALL_HEAD : line.y + line.height;
+  const top = isFull ? head : 2;
   const left = isFull ? PADDING : PADDING + titleWidth;
-  // The kubelet stays in place when notes appear, because its wire ends there.
-  const kubeletTop = isTall ? 43 : top;
-  const kubeletHeight = Math.min(48, bottom - kubeletTop);
+  const kubeletHeight = Math.min(48, bottom - top);
+  const kubeletTop = Math.floor((top + bottom - kubeletHeight) / 2);
   const kubelet =
     isFull || width >= 400 ? { x: left, y: kubeletTop, width: KUBELET, height: kubeletHeight } : undefined;
   const x = kubelet ? left + KUBELET + 6 : left;

@@ -37,7 +37,7 @@ export type Path = readonly Point[];
 export interface LayoutOptions extends Size {
   /** For a phone: the three areas stand below each other, and the map is as high as they need. */
   readonly isUpright?: boolean;
-  /** In Present, cards and rows grow to fill a high pane. */
+  /** In Present, names are larger. */
   readonly isPresented?: boolean;
   readonly hasCloudController?: boolean;
   /** A Service has a load balancer in the cloud. */
@@ -56,6 +56,7 @@ export interface Row {
 export interface Table extends Box {
   readonly rows: readonly Row[];
   readonly rowHeight: number;
+  readonly addOnRow: number;
   /** Half the width of a component's tile. */
   readonly radius: number;
   /** The height of the line that leads from the API load balancer to each API server. */
@@ -80,6 +81,9 @@ export interface Layout extends Size {
   /** Empty unless the machines are in several zones. */
   readonly bands: readonly (Box & { readonly name: string })[];
   readonly entrance: Box;
+  readonly pile: Box;
+  /** The sites that have room for a fault's chip below them. */
+  readonly sitesWithChips: readonly Role[];
   readonly pending: Box;
   /** From the API load balancer to the line below the API servers. */
   readonly toBus: Path;
@@ -100,32 +104,24 @@ const PROGRAMS = [
 
 /** The row of headings. */
 export const HEADING = 28;
-/** The table's last row. */
-export const ADD_ON_ROW = 26;
 const MARGIN = 8;
-const LABELS = 132;
+/** The table's first column. */
+export const LABELS = 132;
 /** Between the table and the cards: kubectl, the API load balancer and the Pending Pods. */
 const MIDDLE = 124;
 const SITE = 88;
 const MIN_CARD = 300;
 const ROOMY_CARD = 420;
 const MAX_COLUMNS = { usual: 82, longNames: 108 };
-const LONE_CARD = 150;
-const MAX_CARD_WIDTH = 720;
-const MAX_HEIGHTS = { usual: { card: 116, row: 56 }, presented: { card: 190, row: 84 } };
+const MAX_ROW = 120;
 /** Between the cards and the sites outside, for the visitors' traffic. */
 const FAN = 56;
 const MIN_HEIGHT = 244;
 const MIN_ROW = 28;
 const UPRIGHT_WIDTH = 374;
 
-const maxHeights = ({ isPresented }: LayoutOptions) => MAX_HEIGHTS[isPresented ? 'presented' : 'usual'];
-
-/** The only node of a local cluster holds every Pod, so its card gets more room. */
-function maxCardHeight(machines: Group, options: LayoutOptions): number {
-  const isAlone = machines.filter(runsApps).length === 1 && machines.some(({ isWorkerToo }) => isWorkerToo);
-  return Math.max(isAlone ? LONE_CARD : 0, maxHeights(options).card);
-}
+/** One or two cards would be mostly empty if they filled a high pane. */
+const maxCardHeight = (count: number): number => (count > 2 ? 280 : 200);
 
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
 
@@ -172,7 +168,7 @@ export function layoutOf(machines: Group, options: LayoutOptions): Layout {
   const hosting = machines.filter((machine) => !runsApps(machine) && options.hosting?.includes(machine.name));
   const nodes = [...machines.filter(runsApps), ...hosting];
   const { sites, ...areas } = (options.isUpright ? uprightAreas : wideAreas)(machines, slotCount(nodes), options);
-  const grid = gridOf(nodes, areas.nodes, zonesIn(machines), maxCardHeight(machines, options));
+  const grid = gridOf(nodes, areas.nodes, zonesIn(machines), maxCardHeight(slotCount(nodes)));
   const places = new Map(grid.cards);
   for (const column of areas.table.columns) places.set(column.machine.name, column);
   for (const machine of machines) {
@@ -182,7 +178,7 @@ export function layoutOf(machines: Group, options: LayoutOptions): Layout {
   return { options, machines, places, width: options.width, ...areas, ...grid };
 }
 
-type Areas = Pick<Layout, 'height' | 'table' | 'nodes' | 'entrance' | 'pending' | 'toBus' | 'toTrunk' | 'exits'> & {
+type Areas = Omit<Layout, 'options' | 'machines' | 'places' | 'width' | 'cards' | 'columns' | 'bands'> & {
   readonly sites: Partial<Record<Role, Box>>;
 };
 
@@ -198,23 +194,22 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
   const laptop = { ...balancer, y: balancer.y - 46, height: 26 };
   const door = { ...laptop, y: laptop.y - 34 };
   const pendingTop = bus + 36;
-  // With room, the load balancer stands between the cards and the visitors. Otherwise it stands below the visitors.
+  // With room, the load balancer stands between the cards and the visitors. Otherwise it stands above the visitors.
   const isInLine = width - left > 700;
   const outside = isInLine ? SITE + 20 + 104 : SITE;
-  const nodes = { x: left, y: HEADING, height: bottom - HEADING, width: 0 };
-  nodes.width = Math.min(MAX_CARD_WIDTH, width - left - MARGIN - outside - FAN - (isInLine ? 16 : 0));
-  const sitesLeft = left + nodes.width + FAN + (isInLine ? 16 : 0);
-  const registry = { x: sitesLeft + outside - SITE, y: bottom - 26, width: SITE, height: 26 };
-  const cloud = { ...registry, y: registry.y - 32 };
-  const used = Math.max(
-    isInLine ? 112 : 284,
-    Math.min(nodes.height, count * (maxCardHeight(machines, options) + 10) - 10),
-  );
-  const centre = Math.min(HEADING + used / 2, cloud.y - (isInLine ? 64 : 26));
-  const entrance = { x: sitesLeft, y: centre - 20, width: SITE, height: 40 };
+  const sitesLeft = width - MARGIN - outside;
+  const nodes = { x: left, y: HEADING, width: sitesLeft - FAN - (isInLine ? 16 : 0) - left, height: bottom - HEADING };
+  const hasChips = height >= 360;
+  const cloud = { x: sitesLeft, y: HEADING, width: SITE, height: hasChips ? 26 : 24 };
+  const registry = { ...cloud, y: cloud.y + cloud.height + (hasChips ? 28 : 3) };
+  const used = Math.min(nodes.height, count * (maxCardHeight(count) + 10) - 10);
+  const highest = registry.y + registry.height + (hasChips ? 52 : 22);
+  const centre = Math.max(highest, Math.min(HEADING + used / 2, bottom - (isInLine ? 120 : 214)));
+  const entrance = { x: sitesLeft, y: centre - 18, width: SITE, height: 36 };
   const internet = isInLine
-    ? { x: sitesLeft + SITE + 20, y: centre - 56, width: 104, height: 112 }
-    : { x: sitesLeft, y: Math.max(HEADING, entrance.y - 122), width: SITE, height: Math.min(104, entrance.y - 42) };
+    ? { x: sitesLeft + SITE + 20, y: centre - 42, width: 104, height: 84 }
+    : { x: sitesLeft, y: centre + (hasChips ? 34 : 26), width: SITE, height: hasChips ? 72 : 64 };
+  const pileTop = internet.y + internet.height + 6;
   const exit = (box: Box, y = centreOf(box).y): Path => [
     { x: box.x, y },
     { x: sitesLeft, y },
@@ -224,6 +219,8 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
     table,
     nodes,
     entrance,
+    pile: { ...internet, y: pileTop, height: Math.min(bottom - pileTop, 170) },
+    sitesWithChips: hasChips ? ['cloud', 'registry'] : [],
     sites: { laptop, door, balancer, internet, cloud, registry },
     pending: { x: middle, y: pendingTop, width: balancer.width, height: bottom - pendingTop },
     toBus: [{ x: middle, y: bus }],
@@ -232,7 +229,7 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
       { x: left - 18, y: bus },
     ],
     exits: {
-      internet: exit(internet, isInLine && options.hasLoadBalancer ? internet.y + 16 : undefined),
+      internet: exit(internet, isInLine && options.hasLoadBalancer ? internet.y + 12 : undefined),
       entrance: exit(entrance),
       cloud: exit(cloud),
       registry: exit(registry),
@@ -243,7 +240,7 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
 /** The outside, the workers and the control plane, from top to bottom. */
 function uprightAreas(machines: Group, count: number, options: LayoutOptions): Areas {
   const { width, hasPendingPods } = options;
-  const rowHeight = count <= 6 ? 100 : 40;
+  const rowHeight = count <= 6 ? 116 : 40;
   const nodes = { x: 16, y: 140, width: width - 44, height: Math.min(count * rowHeight, 960) };
   const pending = { ...nodes, y: nodes.y + nodes.height + 4, height: hasPendingPods ? 72 : 0 };
   const laptop = { x: 16, y: pending.y + pending.height + 24, width: SITE, height: 36 };
@@ -251,10 +248,10 @@ function uprightAreas(machines: Group, count: number, options: LayoutOptions): A
   const top = balancer.y + balancer.height + 10 + HEADING;
   const table = tableOf(machines, top, top + 350, options);
   const { x: middle } = centreOf(balancer);
-  const internet = { x: 16, y: 6, width: 112, height: 96 };
-  const entrance = { x: 164, y: 6, width: 120, height: 36 };
-  const cloud = { x: 164, y: 62, width: 84, height: 32 };
-  const registry = { ...cloud, x: 256 };
+  const internet = { x: 106, y: 6, width: 84, height: 96 };
+  const entrance = { x: 222, y: 6, width: 120, height: 36 };
+  const cloud = { x: 200, y: 62, width: 78, height: 32 };
+  const registry = { ...cloud, x: 283 };
   const exit = (...points: Point[]): Path => [...points, { x: width - 5, y: points.at(-1)?.y ?? 0 }];
   const below = (box: Box): Path => exit({ ...centreOf(box), y: 94 }, { ...centreOf(box), y: 100 });
   const lines = { trunk: balancer.y - 12, bus: balancer.y + balancer.height + 8, right: table.x + table.width + 4 };
@@ -263,6 +260,8 @@ function uprightAreas(machines: Group, count: number, options: LayoutOptions): A
     table,
     nodes,
     entrance,
+    pile: { ...internet, x: 16 },
+    sitesWithChips: [],
     pending,
     sites: { laptop, balancer, door: { ...laptop, x: 248 }, internet, cloud, registry },
     toBus: [
@@ -289,11 +288,12 @@ function tableOf(machines: Group, top: number, bottom: number, options: LayoutOp
   const programs = PROGRAMS.filter((program) => program !== 'cloud-controller-manager' || options.hasCloudController);
   const hasLongNames = tableMachines(machines).some(({ name, shortName = name }) => shortName !== name);
   const header = hasLongNames || zonesIn(machines).length > 1 ? 39 : 28;
-  const room = bottom - top - header - ADD_ON_ROW;
+  const addOnRow = bottom - top >= 340 ? 36 : 26;
+  const room = bottom - top - header - addOnRow;
   // The API servers get extra room above and below, because every wire ends there.
   const aisle = room / programs.length > 40 ? 10 : 5;
-  const rowHeight = Math.min(maxHeights(options).row, Math.floor((room - 2 * aisle) / programs.length));
-  const height = header + programs.length * rowHeight + 2 * aisle + ADD_ON_ROW;
+  const rowHeight = Math.min(MAX_ROW, Math.floor((room - 2 * aisle) / programs.length));
+  const height = header + programs.length * rowHeight + 2 * aisle + addOnRow;
   // Spare width goes to the columns, so that their wires stand clear of their edges.
   const beside = options.isUpright ? MARGIN : MIDDLE + ROOMY_CARD + FAN + SITE + MARGIN;
   const widest = Math.floor((options.width - MARGIN - LABELS - beside) / tableMachines(machines).length);
@@ -311,6 +311,7 @@ function tableOf(machines: Group, top: number, bottom: number, options: LayoutOp
     width: LABELS + columns.length * step - gap,
     height,
     rowHeight,
+    addOnRow,
     radius,
     bus: top + header + 2 * rowHeight + 1.5 * aisle,
     rows: programs.map((program, i) => ({ program, y: top + header + (i + 0.5) * rowHeight + Math.min(i, 2) * aisle })),
@@ -363,7 +364,7 @@ function gridOf(
 
 type Group = readonly MachineInfo[];
 
-function zonesIn(machines: Group): string[] {
+export function zonesIn(machines: Group): string[] {
   return [...new Set(machines.flatMap(({ zone }) => zone ?? []))].sort();
 }
 
@@ -379,24 +380,3 @@ function slotsOf(nodes: Group): [MachineInfo, number][] {
 
 /** Includes the slots that machines have left. */
 const slotCount = (nodes: Group): number => slotsOf(nodes).reduce((count, [, slot]) => Math.max(count, slot + 1), 0);
-
-/** The machines after one has come or gone. All others keep their places, and a new one takes the first free place. */
-export function machinesAfter(machines: Group, changed: MachineInfo, state: 'created' | 'deleted'): MachineInfo[] {
-  const counts = new Map<string, number>();
-  const inZones = zonesIn(machines).length > 1;
-  const placeOf = ({ zone = '' }: MachineInfo): string => (inZones ? zone : '');
-  const settled = machines.map((machine): MachineInfo => {
-    if (machine.role !== 'worker') return machine;
-    const next = counts.get(placeOf(machine)) ?? 0;
-    counts.set(placeOf(machine), next + 1);
-    return { ...machine, slot: machine.slot ?? next };
-  });
-  const others = settled.filter(({ name }) => name !== changed.name);
-  if (state === 'deleted') return others;
-  const taken = new Set(
-    others.flatMap((machine) => (placeOf(machine) === placeOf(changed) ? (machine.slot ?? []) : [])),
-  );
-  let slot = 0;
-  while (taken.has(slot)) slot++;
-  return [...others, { ...changed, slot }];
-}
