@@ -124,6 +124,7 @@ test.describe.serial('slides', () => {
     ['why&about=pod web creator', /you typed\s*kubectl create deployment web/],
     ['space-time&about=command', /Save as SVG/],
     ['apps', /web.*nginx/s],
+    ['calls', /web.*Ready/s],
     ['lanes', /elections/],
     ['charts&charts=deployment/web+pods', /Metrics: web.*\d Ready, \d desired/s],
   ] as const)
@@ -142,7 +143,7 @@ test('only embed.html may be framed, and a bad address names its cause', async (
   expect(index.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
   for (const [address, text] of [
     ['#r=0123abcd.abc', 'This link is incomplete'],
-    ['?view=pie#example=shop', 'view must be one of map, apps, why, lanes, space-time, charts: got pie'],
+    ['?view=pie#example=shop', 'view must be one of map, apps, calls, why, lanes, space-time, charts: got pie'],
     ['?charts=worker-1+pie#example=shop', 'a metric must be one of cpu, memory: got pie'],
     ['#lesson=none', 'There is no lesson "none"'],
     ['', 'The URL needs'],

@@ -13,6 +13,7 @@ import { Timeline } from '../timeline/timeline.tsx';
 import { tell } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { modeOfView } from '../share/embed-views.ts';
 import { playThrough } from '../share/moments.ts';
 import { DifferenceCard } from '../share/replay-cards.tsx';
 import { DrillLayer } from '../drill/drill-layer.tsx';
@@ -39,7 +40,7 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
   const hasSelection = useHasInspector();
   const wantsDiagram = useView((state) => state.large && state.diagram !== undefined);
   const view = wantsDiagram ? 'space-time' : (embedded.view ?? 'map');
-  const showsMap = view === 'map' || view === 'apps';
+  const showsMap = modeOfView(view) !== undefined;
   const hasStory = showsMap || view === 'lanes' || view === 'charts';
   const hasCharts = useView((state) => state.charts !== undefined);
   const hasBrowser = useHasBrowser(embedded, isReady, showsMap);
@@ -99,7 +100,8 @@ export function EmbeddedView({ embedded, isReady }: Props): ReactNode {
 /** The address wins over the source. Of the other views, only the pictures keep the source's charts. */
 function chooseCharts(run: Run, { view = 'map', charts }: Embedded): void {
   const { charts: own, set } = run.view.getState();
-  const words = charts ?? (view === 'charts' ? (own ?? 'on') : view === 'map' || view === 'apps' ? own : undefined);
+  const kept = modeOfView(view) === undefined ? undefined : own;
+  const words = charts ?? (view === 'charts' ? (own ?? 'on') : kept);
   set({ charts: words === 'off' ? undefined : words });
 }
 

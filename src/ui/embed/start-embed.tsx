@@ -9,6 +9,7 @@ import { messageOf } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
 import { optionsOfRecording } from '../session/options.ts';
 import { createPage, type Page } from '../session/page.ts';
+import { modeOfView } from '../share/embed-views.ts';
 import { showMoment } from '../share/moments.ts';
 import { parseView } from '../share/shared-view.ts';
 import type { Embedded } from './address.ts';
@@ -48,7 +49,7 @@ function inOneThread(open: Page['open']): Page['open'] {
 async function open(page: Page, { source, view, browser }: Embedded): Promise<void> {
   if (source.kind === 'lesson')
     return (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
-  const chosen = view === 'apps' ? 'apps' : view === 'map' ? 'machines' : undefined;
+  const chosen = modeOfView(view);
   if (source.kind === 'empty') {
     const run = await page.open(optionsFromUrl(location.hash, false));
     return run?.view.getState().set({ mode: chosen ?? 'machines' });

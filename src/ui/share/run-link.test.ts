@@ -140,5 +140,7 @@ it('a view keeps what this version knows, and drops the rest', () => {
     diagram: { kind: 'write', index: 7 },
   } as const;
   expect(parseView(viewJson({ ...view, ...why }))).toEqual({ ...view, ...why });
+  const arrow = { mode: 'calls', selected: { kind: 'object', key: 'payments', caller: 'shop' } } as const;
+  expect(parseView(viewJson(arrow))).toEqual(arrow);
   expect(parseView({ mode: 'x', tab: 1, dialog: 'reset', selected: { kind: 'pod', uid: 1 } })).toEqual({});
 });

@@ -18,6 +18,7 @@ import { CopiedText } from './copied-text.tsx';
 import { ExportButton, saveSingleFile } from './export-button.tsx';
 import { offerLink, sharedRecording } from './offer.ts';
 import { MAX_RECORDING_MB, openShared } from './open-shared.ts';
+import { EMBED_VIEWS, viewOfMode } from './embed-views.ts';
 import css from './share.module.css';
 import { Slides } from './slides.tsx';
 
@@ -112,7 +113,7 @@ export function ShareDialog(): ReactNode {
 
 function Contents(): ReactNode {
   const moment = useTrace((state) => (isPast(state) ? duration(state.status.now) : 'its end'));
-  const view = useView(({ mode }) => (mode === 'apps' ? 'Apps' : 'Machines'));
+  const view = useView(({ mode }) => EMBED_VIEWS[viewOfMode(mode)]);
   const selected = useView((state) => state.selected && targetName(state.selected));
   return (
     <p>

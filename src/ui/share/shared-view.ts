@@ -5,7 +5,7 @@ import { CUTAWAY_NAMES } from '../../observe/model/cutaways.ts';
 import type { DiagramOf, Target } from '../../observe/model/target.ts';
 import type { InspectorTab, Mode, RightTab, ViewState } from '../stores/view-store.ts';
 
-const MODES: readonly Mode[] = ['machines', 'apps'];
+const MODES: readonly Mode[] = ['machines', 'apps', 'calls'];
 const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief', 'rules'];
 const RECORDS: readonly RightTab[] = ['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'];
 
@@ -64,12 +64,13 @@ function parseDiagram(value: unknown): DiagramOf | undefined {
 
 function parseTarget(value: unknown): Target | undefined {
   if (!isObject(value)) return undefined;
-  const { kind, host, program, uid, key, a, b, id } = value;
+  const { kind, host, program, uid, key, a, b, id, caller } = value;
   if (kind === 'run') return { kind };
   if (kind === 'machine' && isText(host)) return { kind, host };
   if (kind === 'component' && isText(host) && isText(program)) return { kind, host, program };
   if (kind === 'pod' && isText(uid) && isText(key) && isText(host)) return { kind, uid, key, host };
   if (kind === 'link' && isText(a) && isText(b)) return { kind, a, b };
-  if (kind === 'object' && isText(key)) return isText(uid) ? { kind, key, uid } : { kind, key };
+  if (kind === 'object' && isText(key))
+    return { kind, key, ...(isText(uid) && { uid }), ...(isText(caller) && { caller }) };
   return (kind === 'request' || kind === 'command') && isText(id) ? { kind, id } : undefined;
 }

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react';
 import app from '../widgets/app.module.css';
 import { download } from '../base/save-file.ts';
 import { complain } from '../widgets/modal.tsx';
-import { EMBED_VIEWS, isEmbedView, type EmbedView } from './embed-views.ts';
+import { EMBED_VIEWS, isEmbedView, viewOfMode, type EmbedView } from './embed-views.ts';
 import { useRun } from '../session/use-run.ts';
 import { singleFile } from '../base/single-file.ts';
 import { mayShare } from './ask-about-secrets.tsx';
@@ -12,10 +12,12 @@ import { pictureOf } from './map-picture.ts';
 import { sharedRecording } from './offer.ts';
 import css from './share.module.css';
 
+const PICTURE = 'main[aria-label$="of the cluster"], main[aria-label="calls"], [data-cutaway]';
+
 /** The part of Share for slides: a frame that runs, or a picture. */
 export function Slides({ title }: { readonly title: string }): ReactNode {
   const run = useRun();
-  const [view, setView] = useState<EmbedView>(run.view.getState().mode === 'apps' ? 'apps' : 'map');
+  const [view, setView] = useState<EmbedView>(viewOfMode(run.view.getState().mode));
   const [made, setMade] = useState<{ text: string; view: EmbedView; title: string; hasKeys: boolean }>();
   const copy = async (): Promise<void> => {
     if (singleFile)
@@ -25,7 +27,7 @@ export function Slides({ title }: { readonly title: string }): ReactNode {
     setMade({ text: iframeText(recording, view), view, title, hasKeys: needsItsKeys(recording) });
   };
   const savePicture = async (): Promise<void> => {
-    const map = document.querySelector<HTMLElement>('main[aria-label$="of the cluster"], [data-cutaway]');
+    const map = document.querySelector<HTMLElement>(PICTURE);
     if (map === null) throw new Error("The map isn't visible right now.");
     download(`kubarium-${run.view.getState().mode}.png`, await pictureOf(map), 'image/png');
   };
