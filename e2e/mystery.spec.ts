@@ -25,6 +25,7 @@ test('a link hides its fault until the student answers, and so does the link tha
   await passTime(page, 10);
   await expect(page.getByRole('region', { name: 'story' })).toContainText('Something is wrong. Find the cause.');
   expect(await giveaways(page)).toEqual([]);
+  expect((await page.getByRole('main').boundingBox())?.height).toBeGreaterThanOrEqual(432);
   expect((await new AxeBuilder({ page }).include('[aria-label=mystery]').analyze()).violations).toEqual([]);
 
   await panelOf(page).getByLabel('Fault').selectOption('Cut network');

@@ -43,10 +43,11 @@ function Options({ sections = [] }: { readonly sections?: readonly MenuSection[]
   return (
     <CommandMenu
       label={belief ? 'View options: Belief' : 'View options'}
-      className={`${css.options} ${belief ? css.believing : ''}`}
+      className={css.options}
       groups={[truths, ...sections]}
     >
-      {belief ? 'Belief' : 'View'}
+      {belief && <b className={css.believing}>Belief</b>}
+      <span>View</span>
     </CommandMenu>
   );
 }

@@ -109,7 +109,7 @@ export function placeFlags(flags: readonly Flag[], end: Micros): PlacedFlag[] {
   const kept: Flag[] = [];
   for (const flag of flags.toSorted((a, b) => RANK[a.kind] - RANK[b.kind] || b.at - a.at)) {
     const covers = ({ at, kind }: Flag): boolean =>
-      flag.at - at < end * (RANK[kind] < RANK[flag.kind] ? WORD * 1.5 : MARK) && at - flag.at < end * MARK;
+      flag.at - at < end * (RANK[kind] < RANK[flag.kind] ? WORD * 2 : MARK) && at - flag.at < end * MARK;
     if (!kept.some(covers)) kept.push(flag);
   }
   kept.sort((a, b) => a.at - b.at);
