@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
-import { dropFault, openPaused, run, SMALL } from './cluster-page.ts';
+import { boxOf, dropFault, openPaused, run, SMALL } from './cluster-page.ts';
 import { listen } from './screen-reader.ts';
 import { passTime } from './session.ts';
 
@@ -106,4 +106,32 @@ test('the runtime opens from the map, offers commands, and a process is killed b
   await expect(page.getByText('The pause process of web is killed', { exact: true }).first()).toBeVisible();
   await passTime(page, 3);
   await reader.hear(/Pod web has a new sandbox, but container web is in CrashLoopBackOff/);
+});
+
+test('a cutaway grows out of its component, and Escape returns the focus there', async ({ page }) => {
+  const cluster = await openPaused(page, SMALL);
+  const kubelet = cluster.target('component:worker-2/kubelet');
+  const starts = await page.evaluateHandle(() => {
+    const found: number[] = [];
+    const root = document.documentElement;
+    root.animate = (keyframes, options) => {
+      const animation = Element.prototype.animate.call(root, keyframes, options);
+      const start = new DOMMatrix(String((animation.effect as KeyframeEffect).getKeyframes()[0]?.['transform']));
+      // The map starts at its full size.
+      if (start.a < 1) found.push(start.e);
+      return animation;
+    };
+    return found;
+  });
+  const left = (await boxOf(kubelet)).x - (await boxOf(page.getByRole('main'))).x;
+  for (const reducedMotion of ['no-preference', 'reduce'] as const) {
+    await page.emulateMedia({ reducedMotion });
+    await kubelet.press('i');
+    await expect(region(page, 'a node')).toBeVisible();
+    await expect.poll(async () => (await starts.jsonValue()).length).toBeGreaterThan(0);
+    await page.keyboard.press('Escape');
+    await expect(kubelet).toBeFocused();
+    // In and out, and no more with reduced motion.
+    await expect.poll(() => starts.jsonValue()).toEqual([expect.closeTo(left, 0), expect.closeTo(left, 0)]);
+  }
 });

@@ -1,5 +1,6 @@
 // The map and the inspector beside it, on one page that stays open from test to test.
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { overlaps } from '../src/ui/stores/map-layout.ts';
 import {
   boxOf,
   closeAllPages,
@@ -14,6 +15,7 @@ import {
   smallTargets,
   type ClusterPage,
 } from './cluster-page.ts';
+import { illegibleText } from './legible.ts';
 import { crossedLabels } from './map-lines.ts';
 import { passTime, pauseRun, resumeRun } from './session.ts';
 
@@ -74,12 +76,11 @@ test('the map shows connections, heartbeats and a command’s trail, under the n
     /^5 chose worker-\d$/,
     '6 starts a Pod',
   ]);
-  // In a narrow card, add-ons fold away to make room for the note.
   await page.setViewportSize({ width: 390, height: 844 });
   const card = map().locator('[data-size]:has([data-did])');
   await expect(map().locator('.react-flow')).toHaveCount(0);
   await expect(card.locator('[data-did]')).toBeInViewport({ ratio: 0.95 });
-  await expect(card.getByText(/^(CoreDNS|kindnet)$/)).toHaveCount(0);
+  expect(await illegibleText(page, map())).toEqual([]);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect(card.getByText('kindnet')).toBeVisible();
   await run(cluster, 'kubectl delete deployment trail');
@@ -359,6 +360,36 @@ test('a dragged Pod leaves its machine in place, and offers what does work', asy
   await expect(cluster.terminal).toContainText('pod "spare" deleted');
   await page.getByRole('tab', { name: 'Machines' }).click();
   await run(cluster, 'kubectl wait --for=delete pod/spare');
+});
+
+test('a preview leaves its target in view, and the fault’s chip sits on it and moves nothing', async () => {
+  const worker = cluster.target('machine:worker-2');
+  const preview = page.getByRole('region', { name: 'preview, not applied yet' });
+  await page.keyboard.press('Escape');
+  for (const size of [
+    { width: 390, height: 844 },
+    { width: 1280, height: 720 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(map().locator('.react-flow')).toHaveCount(size.width > 390 ? 1 : 0);
+    await worker.press('x');
+    await expect(preview).toBeInViewport({ ratio: 1 });
+    expect(overlaps(await boxOf(preview), await boxOf(worker))).toBe(false);
+    await page.keyboard.press('Escape');
+  }
+  const square = pod('web').locator('> path').first();
+  const before = await boxOf(square);
+  await run(cluster, 'fault partition worker-2 && fault pause pod/web');
+  const heal = worker.getByRole('button', { name: /^Heal/ });
+  await expect(worker.locator('[data-fault-chip]')).toHaveText([/^Cut off/, /^web paused/]);
+  expect(await boxOf(square)).toEqual(before);
+  expect(await illegibleText(page, map())).toEqual([]);
+  await heal.last().click();
+  await expect(heal).toHaveCount(1);
+  await heal.press('Enter');
+  await expect(worker).toBeFocused();
+  await expect(heal).toHaveCount(0);
+  await expect(inspector()).toHaveCount(0);
 });
 
 test('a fault that is dropped on nothing says what it needs', async () => {

@@ -5,7 +5,7 @@ import { useHidesCluster } from '../stores/guide.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
 import { useAsksInStatusLine } from '../mystery/place.ts';
 import { useDoubleClick } from '../inside/open.ts';
-import { useShownCutaway } from '../inside/zoom.ts';
+import { Cutaway, useShownCutaway } from '../inside/zoom.ts';
 import { useMystery } from '../mystery/current.ts';
 import { useHasMapPreview } from '../widgets/panes/frame-store.ts';
 import { useSelectionInView } from './selection-in-view.ts';
@@ -13,7 +13,6 @@ import css from './stage.module.css';
 
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
 const EmptyMap = late(async () => (await import('../machines/empty-map.tsx')).EmptyMap);
-const Cutaway = late(async () => (await import('../inside/cutaway.tsx')).Cutaway);
 const TourDrawing = late(async () => (await import('../tour/drawings.tsx')).TourDrawing);
 const MysteryPanel = late(async () => (await import('../mystery/panel.tsx')).MysteryPanel);
 

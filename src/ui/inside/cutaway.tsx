@@ -1,16 +1,16 @@
-import { useEffect, useRef, type ComponentType, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { CUTAWAY_NAMES, type CutawayName } from '../../observe/model/cutaways.ts';
 import { partState, type PartName } from '../../observe/selectors/installed-parts.ts';
 import { ComponentIcon } from '../base/icons.tsx';
 import { Consequence } from '../machines/consequence.tsx';
 import { useRun, useTrace, useView } from '../session/use-run.ts';
-import { Boundary, late } from '../widgets/boundary.tsx';
+import { Boundary, late, type Late } from '../widgets/boundary.tsx';
 import { TabList } from '../widgets/tab-list.tsx';
 import { Unveiled } from '../widgets/unveiled.tsx';
 import { leaveCutaway, lookInside, PROGRAMS } from './open.ts';
 import css from './parts/frame.module.css';
 
-const VIEWS: Readonly<Record<CutawayName, { tab: ReactNode; title: string; View: ComponentType }>> = {
+const VIEWS: Readonly<Record<CutawayName, { tab: ReactNode; title: string; View: Late<object> }>> = {
   apiserver: {
     tab: (
       <span>
@@ -43,6 +43,8 @@ const VIEWS: Readonly<Record<CutawayName, { tab: ReactNode; title: string; View:
     View: late(async () => (await import('./scheduler/view.tsx')).SchedulerView),
   },
 };
+
+export const preloadView = (name: CutawayName): Promise<void> => VIEWS[name].View.preload();
 
 /** Without this part, a view has nothing to show. */
 const NEEDS: Readonly<Record<CutawayName, PartName>> = {

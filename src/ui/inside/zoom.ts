@@ -3,34 +3,49 @@ import { useEffectEvent, useLayoutEffect, useState, type RefObject } from 'react
 import { flushSync } from 'react-dom';
 import type { CutawayName } from '../../observe/model/cutaways.ts';
 import { useRun, useView } from '../session/use-run.ts';
+import { late } from '../widgets/boundary.tsx';
 import { placeOnMap, returnFocus } from './open.ts';
 import './zoom.css';
+
+export const Cutaway = late(async () => (await import('./cutaway.tsx')).Cutaway);
+
+/** Otherwise the first zoom would enlarge an empty frame. A failed download is reported when the cutaway is drawn. */
+async function preload(name: CutawayName): Promise<void> {
+  await Promise.allSettled([Cutaway.preload(), import('./cutaway.tsx').then(({ preloadView }) => preloadView(name))]);
+}
 
 const TIMING = { duration: 420, easing: 'cubic-bezier(0.4, 0, 0.2, 1)' } as const;
 /** The map grows this many times while it fades. */
 const MAP_ZOOM = 4;
 
-/** The cutaway to draw. It follows the view a frame late, because the browser first takes a snapshot of the old picture. */
+/** The cutaway to draw. It follows the view a moment late, because the browser first takes a snapshot of the old picture. */
 export function useShownCutaway(stage: RefObject<HTMLElement | null>): CutawayName | undefined {
   const { view } = useRun();
   const wanted = useView((state) => state.inside?.view);
   const [shown, setShown] = useState(wanted);
-  const follow = useEffectEvent((): void => {
+  const follow = useEffectEvent(async (signal: AbortSignal): Promise<void> => {
     const name = wanted ?? shown;
     if (name === undefined || wanted === shown) return;
     const swap = async (): Promise<void> => {
-      // React can't flush from inside an effect.
-      await Promise.resolve();
       flushSync(() => setShown(view.getState().inside?.view));
       // The map draws itself once it has measured its pane.
       await new Promise((resolve) => setTimeout(resolve));
       if (view.getState().inside === undefined) returnFocus(name);
     };
     const isSwitch = wanted !== undefined && shown !== undefined;
-    if (isSwitch || view.getState().isTouring || !canZoom(stage.current)) void swap();
-    else zoom(stage.current, name, wanted === undefined ? 'out' : 'in', swap);
+    const pane = stage.current;
+    const zooms = !isSwitch && !view.getState().isTouring && canZoom(pane);
+    // Waiting also leaves the effect, from which React can't flush.
+    await (zooms && wanted !== undefined ? preload(name) : undefined);
+    if (signal.aborted) return;
+    if (zooms) zoom(pane, name, wanted === undefined ? 'out' : 'in', swap);
+    else await swap();
   });
-  useLayoutEffect(() => follow(), [wanted, shown]);
+  useLayoutEffect(() => {
+    const stop = new AbortController();
+    void follow(stop.signal);
+    return () => stop.abort();
+  }, [wanted, shown]);
   return shown && (wanted ?? shown);
 }
 

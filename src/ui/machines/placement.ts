@@ -1,7 +1,7 @@
 // Finds a place for a drag's preview: near the pointer, and never on its target.
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 import type { Target } from '../../observe/model/target.ts';
-import { centreOf, type Box, type Point, type Size } from '../stores/map-layout.ts';
+import { centreOf, overlaps, type Box, type Point, type Size } from '../stores/map-layout.ts';
 import { targetId } from '../stores/view-store.ts';
 import css from './map.module.css';
 
@@ -71,6 +71,7 @@ function boxesOf(element: Element): Box[] {
 export function usePlacement(target: Target, pointer?: Point): RefObject<HTMLElement | null> {
   const card = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
+    const hint = document.querySelector(`.${css.hint}`);
     const place = (): void => {
       if (card.current === null) return;
       const find = (selector: string): Box[] => [...document.querySelectorAll(selector)].flatMap(boxesOf);
@@ -80,12 +81,16 @@ export function usePlacement(target: Target, pointer?: Point): RefObject<HTMLEle
       const screen = { width: innerWidth, height: innerHeight };
       const { x, y } = placeNear(near, { width, height }, screen, boxes, find(`.${css.hint}, .${css.keys}`));
       style.translate = `${x}px ${y}px`;
+      hint?.toggleAttribute('data-in-the-way', boxes.some((box) => overlaps(box, hint.getBoundingClientRect())));
     };
     place();
     // Focusing a target can scroll it into view, and so can a drag near the picture's edge.
     const event = pointer === undefined ? 'pointermove' : 'scroll';
     addEventListener(event, place, true);
-    return () => removeEventListener(event, place, true);
+    return () => {
+      removeEventListener(event, place, true);
+      hint?.removeAttribute('data-in-the-way');
+    };
   });
   return card;
 }

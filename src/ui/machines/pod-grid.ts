@@ -81,7 +81,7 @@ const SUFFIX = /-([a-z0-9]{5})$/;
 
 /** The largest font in which a text fits a tile of this width. */
 function fontFor(text: string, width: number, isMono = false): number {
-  return (width - 5) / (isMono ? text.length * MONO_CHARACTER : textWidth(text, 1));
+  return (width - (width > 64 ? 7 : 5)) / (isMono ? text.length * MONO_CHARACTER : textWidth(text, 1));
 }
 
 /** Breaks a name or a status between its words, as near to the middle as possible. */

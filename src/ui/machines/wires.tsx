@@ -91,7 +91,8 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, links, disturbe
         !marked.has(link.a) &&
         !marked.has(link.b) &&
         cuts.length <= layout.table.columns.length);
-    return { cutOf, wires: links.filter(isShown).flatMap((link) => wireOf(layout, link) ?? []) };
+    const unlisted = disturbed.flatMap((link) => (isAmong(links, link) ? [] : { ...link, state: undefined }));
+    return { cutOf, wires: [...links, ...unlisted].filter(isShown).flatMap((link) => wireOf(layout, link) ?? []) };
   }, [layout, cuts, selected, links, disturbed]);
   const cutsAt = (host: string): number => cuts.filter(({ a, b }) => a === host || b === host).length;
   const isThreatened = ({ a, b }: Link): boolean => a === pulled || b === pulled;

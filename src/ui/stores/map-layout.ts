@@ -205,10 +205,10 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
   const used = Math.min(nodes.height, count * (maxCardHeight(count) + 10) - 10);
   const highest = registry.y + registry.height + (hasChips ? 52 : 22);
   const centre = Math.max(highest, Math.min(HEADING + used / 2, bottom - (isInLine ? 120 : 214)));
-  const entrance = { x: sitesLeft, y: centre - 18, width: SITE, height: 36 };
+  const entrance = { x: sitesLeft, y: centre - 20, width: SITE, height: 40 };
   const internet = isInLine
     ? { x: sitesLeft + SITE + 20, y: centre - 42, width: 104, height: 84 }
-    : { x: sitesLeft, y: centre + (hasChips ? 34 : 26), width: SITE, height: hasChips ? 72 : 64 };
+    : { x: sitesLeft, y: centre + (hasChips ? 34 : 28), width: SITE, height: hasChips ? 72 : 64 };
   const pileTop = internet.y + internet.height + 6;
   const exit = (box: Box, y = centreOf(box).y): Path => [
     { x: box.x, y },

@@ -121,8 +121,11 @@ export const inCard = (message: ReactNode): ReactNode => (
 const failedLoads: (() => void)[] = [];
 const failedStyles = new Set<HTMLLinkElement>();
 
+/** After `preload`, the component renders at once. Call it only while none is mounted. */
+export type Late<P> = ComponentType<P> & { preload(): Promise<void> };
+
 /** As React's `lazy`, which never forgets a failed load. This one loads again after a boundary has shown the failure. */
-export function late<P extends object>(load: () => Promise<ComponentType<P>>): ComponentType<P> {
+export function late<P extends object>(load: () => Promise<ComponentType<P>>): Late<P> {
   const create = (hasFailed: boolean): ComponentType<P> =>
     lazy(async () => {
       try {
@@ -137,7 +140,8 @@ export function late<P extends object>(load: () => Promise<ComponentType<P>>): C
       }
     });
   let Loaded = create(false);
-  return (props) => <Loaded {...props} />;
+  const preload = async (): Promise<void> => void (Loaded = await load());
+  return Object.assign((props: P) => <Loaded {...props} />, { preload });
 }
 
 /** Vite asks for each style sheet only once, so a part would come back without its styles. */
