@@ -52,3 +52,13 @@ export interface Trouble {
   /** The id of one such request, for the target `request`. */
   readonly request?: string;
 }
+
+/** One request's use of a call. */
+export interface PassedCall {
+  /** The id of a `Call`. A request can pass a call several times. */
+  readonly id: string;
+  readonly began: Micros;
+  /** Undefined: the caller is still waiting. */
+  readonly ended: Micros | undefined;
+  readonly failed: boolean;
+}

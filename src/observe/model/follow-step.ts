@@ -1,4 +1,5 @@
 import type { Micros } from '../../sim/env.ts';
+import type { PassedCall } from './call-graph.ts';
 import type { Write } from './command-chains.ts';
 import type { Inside } from './cutaways.ts';
 import { kindText, parseObject, partsOfKey } from '../store/stored.ts';
@@ -58,6 +59,9 @@ export interface FollowStep extends Highlight {
   readonly did?: string | undefined;
   /** The same step in its component's cutaway. */
   readonly inside?: Inside | undefined;
+  /** In Calls: the calls that the request has passed so far, and a name for this one. */
+  readonly calls?: readonly PassedCall[];
+  readonly label?: string;
   /** The API server has refused the request, so nothing has changed for certain. */
   readonly isRefused?: boolean;
 }

@@ -3,22 +3,13 @@ import { isAnswered, isClientError } from '../../api/visitors.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { partyBehind } from '../model/call-ends.ts';
-import { VISITORS } from '../model/call-graph.ts';
+import { VISITORS, type PassedCall } from '../model/call-graph.ts';
 import { foldCalls, wayOfRequest } from '../model/fold-calls.ts';
 import type { History } from '../model/history.ts';
 import { callId, createTraffic, type Outcome } from '../model/traffic.ts';
 import type { Trip } from '../model/trips.ts';
 import { findVisit } from '../model/visits.ts';
 import type { World } from '../model/world.ts';
-
-export interface PassedCall {
-  /** The id of a `Call`. A request can pass a call several times. */
-  readonly id: string;
-  readonly began: Micros;
-  /** Undefined: the caller is still waiting. */
-  readonly ended: Micros | undefined;
-  readonly failed: boolean;
-}
 
 /** `id`: a visit's cause, or a Pod's connection. The calls come in the order of their start, and there are none once its records are gone. */
 export function callsOfRequest(world: World, history: History, id: string): PassedCall[] {

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
 import { recentRequests } from '../../observe/selectors/recent-requests.ts';
+import { chainOfCalls } from './call-chain.ts';
 import { chainOfCommand, commandText } from './follow.ts';
 import type { FollowStep } from '../../observe/model/follow-step.ts';
 import { span } from '../../observe/selectors/time-text.ts';
@@ -9,7 +10,7 @@ import type { Followed } from '../stores/view-store.ts';
 import { isPast, type Model } from '../stores/trace-store.ts';
 import { ask } from '../widgets/panes/ask.ts';
 import css from './follow.module.css';
-import { JOURNEYS, stopFollowing } from './open.ts';
+import { JOURNEYS, stopFollowing, viewFor } from './open.ts';
 import { chainOfRequest } from './request-chain.ts';
 import { Stepper } from './stepper.tsx';
 
@@ -17,6 +18,8 @@ import { Stepper } from './stepper.tsx';
 const BEATS = 5;
 
 const MAX_REQUESTS = 20;
+
+const CHAINS = { command: chainOfCommand, request: chainOfRequest, calls: chainOfCalls };
 
 /** One step of a journey at a time, on the map or inside its component. The cluster goes on meanwhile, so a command's chain can grow. */
 export function FollowBar({ kind, id: chosen, step: shown }: Followed): ReactNode {
@@ -27,10 +30,11 @@ export function FollowBar({ kind, id: chosen, step: shown }: Followed): ReactNod
   const id = chosen ?? subjectsOf(model, kind).latest;
   // A request's steps stay, even after newer traffic has displaced its records.
   const version = kind === 'command' ? beat : 0;
+  const view = useView(({ mode }) => viewFor(kind, mode));
   const chain = useMemo(
-    () => (kind === 'command' ? chainOfCommand : chainOfRequest)(model, id),
+    () => CHAINS[view === 'calls' ? view : kind](model, id),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the model is mutable: the version tells that it changed
-    [model, kind, id, version],
+    [model, kind, view, id, version],
   );
   const steps: readonly FollowStep[] = chain.steps;
   const index = Math.max(
@@ -51,9 +55,9 @@ export function FollowBar({ kind, id: chosen, step: shown }: Followed): ReactNod
       <div className={css.chain}>
         <SubjectChoice kind={kind} id={id} />
         <ol aria-label="steps">
-          {steps.map(({ key, part }) => (
+          {steps.map(({ key, part, label = part }) => (
             <li key={key} aria-current={key === step?.key ? 'step' : undefined}>
-              {part}
+              {label}
             </li>
           ))}
         </ol>
@@ -118,8 +122,8 @@ function SubjectChoice({ kind, id }: Followed): ReactNode {
 }
 
 function show(run: Run, follow: Followed): void {
-  const { inside, set } = run.view.getState();
-  set({ follow, mode: 'machines', inside: inside && follow.step?.inside });
+  const { inside, mode, set } = run.view.getState();
+  set({ follow, mode: viewFor(follow.kind, mode), inside: inside && follow.step?.inside });
   movePlayhead(run);
 }
 

@@ -46,13 +46,15 @@ const LAYOUTS: readonly Command[] = [
   },
 ];
 
+const NEXT_MODE = { machines: 'apps', apps: 'calls', calls: 'machines' } as const;
+
 const VIEW: readonly Command[] = [
   {
-    name: 'Switch between Machines and Apps',
+    name: 'Switch between Machines, Apps and Calls',
     key: 'G',
     act({ run }) {
       const { mode, inside, set } = run.view.getState();
-      set({ mode: mode === 'apps' ? 'machines' : 'apps' });
+      set({ mode: NEXT_MODE[mode] });
       return () => set({ mode, inside });
     },
   },

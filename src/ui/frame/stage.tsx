@@ -12,6 +12,7 @@ import { useSelectionInView } from './selection-in-view.ts';
 import css from './stage.module.css';
 
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
+const CallsView = late(async () => (await import('../calls/calls-view.tsx')).CallsView);
 const EmptyMap = late(async () => (await import('../machines/empty-map.tsx')).EmptyMap);
 const TourDrawing = late(async () => (await import('../tour/drawings.tsx')).TourDrawing);
 const MysteryPanel = late(async () => (await import('../mystery/panel.tsx')).MysteryPanel);
@@ -30,7 +31,9 @@ export function Stage({
   const isAskedBelow = useAsksInStatusLine();
   const stage = useRef<HTMLDivElement>(null);
   const inside = useShownCutaway(stage);
-  const map = mode === 'apps' ? <AppsView /> : <ClusterMap tools={mapTools} />;
+  const map = { machines: <ClusterMap tools={mapTools} />, apps: <AppsView />, calls: <CallsView tools={mapTools} /> }[
+    mode
+  ];
   const drawing = useView((view) => view.drawing);
   const picture = drawing ? <TourDrawing drawing={drawing} /> : map;
   const content = inside ? <Cutaway name={inside} /> : picture;

@@ -73,7 +73,7 @@ function readVisits({ model: { world } }: TraceState) {
 }
 
 /** How the visitors are doing now. The pile has what they have suffered. */
-function Visits(): ReactNode {
+export function Visits(): ReactNode {
   const read = useMemo(() => stable(readVisits), []);
   const { percent, period, isSlow, isFailing } = useDerived(read, []);
   if (percent === undefined) return <small>none yet</small>;

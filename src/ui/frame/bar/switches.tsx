@@ -31,6 +31,7 @@ const MODES: readonly Tab<Mode | 'inside'>[] = [
     title: 'The applications, their Pods and their visitors',
     'aria-keyshortcuts': 'G',
   },
+  { value: 'calls', children: 'Calls', title: 'Who calls whom, and which calls fail', 'aria-keyshortcuts': 'G' },
   { value: 'inside', children: 'Inside', title: 'Open a component and watch it work', 'aria-keyshortcuts': 'I' },
 ];
 
