@@ -241,7 +241,8 @@ export const EXAMPLES: readonly Example[] = [
     shows: 'Two sites share one address, and an Ingress routes each request to the right Service.',
     mode: 'apps',
     ...STOREFRONT,
-    files: ['ingress-nginx-cloud.yaml', 'storefront/ingress.yaml'],
+    images: ['shop-1.0', 'blog-1.0'],
+    files: ['ingress-nginx-cloud.yaml', 'storefront/sites.yaml'],
     pods: 4,
     visits: { key: `${PREFIX.ingresses}default/sites`, every: 1_000 },
     steps: [

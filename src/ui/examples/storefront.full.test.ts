@@ -45,7 +45,9 @@ async function watch(url: string, seconds: number): Promise<string[]> {
 
 it('the opening names its Pod, sells, and shows both versions during a rollout that fails no request', async () => {
   const { url } = await setUp('opening');
-  expect(await type(`curl -s ${url}`)).toMatch(/The Shop 1\.0<\/h1>.*came from <b>shop-\w+-\w{5}<.*Basket: 0\./s);
+  expect(await type(`curl -s ${url}`)).toMatch(
+    /The Shop 1\.0<\/h1>.*Basket: 0\..*came from <b>shop-\w+-\w{5}<[^\n]*\n?$/s,
+  );
   const bought = await type(`curl -si -d item=Tea ${url}buy`);
   const seller = must(/location: \/\?note=Tea\+added\+by\+([\w-]+)\./i.exec(bought)?.[1]);
   expect(await type(`kubectl exec ${seller} -- curl -s localhost`)).toContain('Basket: 1.');

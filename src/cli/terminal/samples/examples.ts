@@ -1,7 +1,7 @@
 // The manifests of the page's examples. Students read them, so each says what it is for.
 // Stored runs apply these files by name, so their objects must not change. That is why the nginx shops stay beside `storefront/`.
 import {
-  BLOG_AND_INGRESS,
+  blogAndIngress,
   BUSY_PROBE,
   CANARY_GATEWAY,
   deployment,
@@ -190,7 +190,7 @@ spec:
   'examples/ingress.yaml': `# One load balancer serves two sites. The Ingress chooses the Service by the name that a visitor asks for.
 # It needs a controller: kubectl apply -f ingress-nginx-cloud.yaml
 ${deployment('shop', 2, NGINX)}${service('shop', 'ClusterIP')}---
-${BLOG_AND_INGRESS}`,
+${blogAndIngress()}`,
 
   'examples/canary.yaml': `# Two versions of a shop behind a Gateway. It needs the Gateway API: kubectl apply -f gateway-api.yaml
 ${version('v1', 2)}${version('v2', 1)}${CANARY_GATEWAY}`,

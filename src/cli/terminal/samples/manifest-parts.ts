@@ -92,7 +92,9 @@ const route = (name: string): string => `  - host: ${name}.example
           service: { name: ${name}, port: { number: 80 } }
 `;
 
-export const BLOG_AND_INGRESS = `${deployment('blog', 2, NGINX)}${service('blog', 'ClusterIP')}---
+export const blogAndIngress = (
+  container = NGINX,
+): string => `${deployment('blog', 2, container)}${service('blog', 'ClusterIP')}---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

@@ -1,6 +1,6 @@
 // The manifests of the examples that serve the storefront.
 import {
-  BLOG_AND_INGRESS,
+  blogAndIngress,
   BUSY_PROBE,
   CANARY_GATEWAY,
   deployment,
@@ -51,6 +51,13 @@ function track(major: number, replicas: number): string {
   return `${deployment(name, replicas, container('shop', `${major}.0`), '', options)}${service(name, 'ClusterIP', options)}---\n`;
 }
 
+const sites = (
+  blog?: string,
+): string => `# One load balancer serves two sites. The Ingress chooses the Service by the name that a visitor asks for.
+# It needs a controller: kubectl apply -f ingress-nginx-cloud.yaml
+${deployment('shop', 2, SHOP)}${service('shop', 'ClusterIP')}---
+${blogAndIngress(blog)}`;
+
 const SETTINGS = `        envFrom:
         - configMapRef: { name: shop }
 `;
@@ -73,10 +80,10 @@ ${shop(4, SLOW_SHOP, SHORT_DEADLINE)}`,
   'storefront/readiness.yaml': `# A Service sends traffic to the Pods that match its selector and are Ready.
 ${shop(3, SHOP + BUSY_PROBE)}`,
 
-  'storefront/ingress.yaml': `# One load balancer serves two sites. The Ingress chooses the Service by the name that a visitor asks for.
-# It needs a controller: kubectl apply -f ingress-nginx-cloud.yaml
-${deployment('shop', 2, SHOP)}${service('shop', 'ClusterIP')}---
-${BLOG_AND_INGRESS}`,
+  'storefront/sites.yaml': sites(container('blog', '1.0')),
+
+  // Stored runs apply this one, whose blog is a plain nginx.
+  'storefront/ingress.yaml': sites(),
 
   'storefront/canary.yaml': `# Two versions of the shop behind a Gateway. It needs the Gateway API: kubectl apply -f gateway-api.yaml
 # Neither has a readiness probe, so a broken version gets its share of the requests.
