@@ -1,6 +1,7 @@
 // The editors and the command line, with long texts, dropped files and other people's keyboards.
 import { expect, test, type Page } from '@playwright/test';
 import { BARE, choose, closeAllPages, openPaused, run, type ClusterPage } from './cluster-page.ts';
+import { openTeacherTool } from './course-page.ts';
 
 test.describe.configure({ mode: 'serial' });
 test.afterAll(closeAllPages);
@@ -126,8 +127,7 @@ test('the lesson editor shows that it loads, selects a long lesson, and offers n
   let release = (): void => undefined;
   const gate = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/editor-dialog-*.js', (route) => gate.then(() => route.continue()));
-  await page.getByRole('button', { name: 'Course', exact: true }).click();
-  await page.getByRole('button', { name: 'Write a lesson from this run' }).click();
+  await openTeacherTool(page, 'Write a lesson from this run');
   await expect(page.getByRole('dialog', { name: 'Loading the lesson editor' })).toBeVisible();
   await picture('loading');
   release();

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { BARE } from './cluster-page.ts';
+import { openTeacherTool } from './course-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 const OWN = `---
@@ -67,8 +68,7 @@ async function handIn(lesson) {
 
 test('three students do a homework, and an edited file does not pass', async ({ page, context }) => {
   await page.goto(`./${BARE}`);
-  await press(page, 'Course');
-  await press(page, 'Make an assignment');
+  await openTeacherTool(page, 'Make an assignment');
   await page.getByLabel('Title').fill('Week 1');
   await page.getByLabel(SHOP).check();
   await page.getByRole('spinbutton', { name: 'Points' }).fill('30');
@@ -130,8 +130,7 @@ test('three students do a homework, and an edited file does not pass', async ({ 
 
   const files = [assignment, first, second, third];
   await page.goto(`./${BARE}`);
-  await press(page, 'Course');
-  await press(page, 'Grade homework');
+  await openTeacherTool(page, 'Grade homework');
   await page.getByLabel('Add files').setInputFiles(files);
   await expect(page.getByRole('dialog')).toContainText('Grading is complete.');
   const row = (name) => page.getByRole('row').filter({ hasText: name }).getByRole('cell');
@@ -166,8 +165,7 @@ test('three students do a homework, and an edited file does not pass', async ({ 
   await expect(row('Student Ä')).toHaveText(['3.75 of 7.5', /^partly solved 50%.*no other permissions/, '']);
 
   await page.reload();
-  await press(page, 'Course');
-  await press(page, 'Grade homework');
+  await openTeacherTool(page, 'Grade homework');
   await expect(page.getByRole('dialog')).toContainText('Grading is complete.');
   await expect(row('Élève A')).toHaveText(['40 of 40', /^solved alone/, /^solved alone/, '0 of 1', '']);
   await expect(page.getByLabel('Accept provisional scores')).toBeChecked();

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { booted } from './cluster-page.ts';
+import { openTeacherTool } from './course-page.ts';
 import { press } from './exam-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { fileUrl, LESSON, look, save } from './single-file.ts';
@@ -16,8 +17,7 @@ async function prepare(page: Page): Promise<void> {
   for (const [name, text] of Object.entries(FILES)) writeFileSync(`${folder}/${name}`, text);
   await page.goto(EMPTY);
   await new LessonPage(page).type('echo typed-by-the-teacher');
-  await press(page, 'Course');
-  await press(page, 'Use your lab sheet');
+  await openTeacherTool(page, 'Use your lab sheet');
   await page.locator('input[webkitdirectory]').setInputFiles(folder);
   await expect(page.getByRole('dialog')).toContainText(/2 files.*like course\/map.png/);
   await expect(page.getByLabel('Setup')).toHaveValue('docker push course/shop.yaml');
@@ -66,7 +66,7 @@ test('the form takes a drop, and a failed setup leads back to its line', async (
 });
 
 test('Make an assignment keeps its entries after Escape, another kind and a reload', async ({ page }) => {
-  const openForm = () => press(page, 'Course').then(() => press(page, 'Make an assignment'));
+  const openForm = () => openTeacherTool(page, 'Make an assignment');
   const picked = page.getByRole('dialog').locator('label:has(:checked) span');
   await page.goto(EMPTY);
   await booted(page);
@@ -95,8 +95,7 @@ test('Make an assignment keeps its entries after Escape, another kind and a relo
 test("an assignment that is kept follows edits to the teacher's draft @sweep", async ({ page }) => {
   const openForm = async (draft: string): Promise<void> => {
     await page.evaluate((text) => localStorage.setItem('kubarium.lesson-draft', text), draft);
-    await press(page, 'Course');
-    await press(page, 'Make an assignment');
+    await openTeacherTool(page, 'Make an assignment');
   };
   await page.goto(EMPTY);
   await booted(page);
@@ -140,8 +139,7 @@ test('homework on a cluster that the student creates is graded by replay', async
   expect(student.problems).toEqual([]);
   await student.page.close();
 
-  await press(page, 'Course');
-  await press(page, 'Grade homework');
+  await openTeacherTool(page, 'Grade homework');
   await page.getByLabel('Add files').setInputFiles([assignment, submission]);
   await expect(page.getByRole('row').filter({ hasText: 'Ann' })).toContainText(/10 of 10.*solved alone/);
 });

@@ -4,6 +4,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
 import { BARE, boxOf, choose, dropFault, SMALL } from './cluster-page.ts';
+import { chooseTab, openTeacherTool } from './course-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { recordingOf, statusOf } from './session.ts';
 
@@ -96,9 +97,11 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
   await lesson.press('All lessons');
   await expect(page.locator('[data-lesson="silent-machine"]')).toContainText('shown');
   await expect(page.locator('[data-lesson="silent-machine"]')).not.toContainText('Done');
+  await chooseTab(page, 'Applications');
   await expect(page.locator('[data-lesson="it-comes-back"]')).not.toContainText('Done');
   await picture(page, 'course');
   await expectAccessible(page, 'dialog');
+  await chooseTab(page, 'My work');
   expect(JSON.parse(await downloaded(page, 'Download my progress'))).toMatchObject({
     lessons: [
       {
@@ -119,9 +122,11 @@ test('an exercise hides its diagnosis, refuses a dodge, and has variants @sweep'
   const lesson = new LessonPage(page);
   const { panel, story } = lesson;
   await page.goto(`./${BARE}&lesson=no-such-lesson`);
-  const list = page.getByRole('dialog', { name: 'Lessons' });
+  const list = page.getByRole('dialog', { name: 'Course' });
   await expect(list.getByRole('alert')).toContainText('There is no lesson "no-such-lesson"');
+  await chooseTab(page, 'Applications 1 of');
   await expect(list.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
+  await chooseTab(page, 'Repair exercises');
   await list.locator('[data-lesson="no-answer"]').click();
   await lesson.ready();
   expect(loaded.filter((url) => /\/\d\d-/.test(url))).toEqual([expect.stringContaining('no-answer')]);
@@ -171,15 +176,11 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
   const findings = editor.getByRole('region', { name: 'mistakes' });
   const load = (content: string) =>
     editor.getByLabel('Open a file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(content) });
-  const edit = async (button: string): Promise<void> => {
-    await page.getByRole('button', { name: 'Course', exact: true }).click();
-    await page.getByRole('button', { name: button }).click();
-  };
   await page.goto(`./${SMALL}`);
   await expect(page.getByRole('region', { name: 'story' })).toContainText('All is well');
   await lesson.type('kubectl create namespace prepared');
   await page.getByRole('tab', { name: 'Apps' }).click();
-  await edit('Write a lesson from this run');
+  await openTeacherTool(page, 'Write a lesson from this run');
   await expect(editor.locator('.view-lines')).toContainText('title:');
   await picture(page, 'editor');
   const draft = await downloaded(page, 'Save as a file');
@@ -213,7 +214,7 @@ test('a teacher writes, checks and previews a lesson, and a learner tries it dif
 
   await page.goto(`./${BARE}`);
   await page.reload();
-  await edit('Edit your lesson');
+  await openTeacherTool(page, 'Edit your lesson');
   await expect(findings).toContainText('Line 15:');
   await load(text.replace('run 1s', 'wait count machines-off = 2 within 2s'));
   await editor.getByRole('button', { name: 'Check', exact: true }).click();

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { must } from '../src/lib/assert.ts';
 import { booted, choose, closeAllPages } from './cluster-page.ts';
+import { chooseTab } from './course-page.ts';
 import { taskButtons } from './exam-page.ts';
 import { waitForOutput } from './processes.ts';
 import { pauseRun } from './session.ts';
@@ -108,8 +109,11 @@ for (const { version, exams } of RELEASES)
     await test.step('the autosave, progress, a draft, homework and drills', async () => {
       await expect(page.getByRole('region', { name: 'Continue your last run?' })).toContainText('worker-2');
       await button(page, 'Course').click();
+      await dialog.getByRole('searchbox').fill('stale-view');
       await expect(dialog.locator('[data-lesson="stale-view"]')).toContainText('shown');
+      await chooseTab(page, 'For teachers');
       await expect(button(page, 'Edit your lesson')).toBeVisible();
+      await chooseTab(page, 'My work');
       await button(page, 'My homework').click();
       await expect(dialog).toContainText('Student B');
       await page.keyboard.press('Escape');

@@ -34,6 +34,8 @@ test('the opening answers its question and leads on', async ({ page }) => {
   await page.getByRole('button', { name: 'Course', exact: true }).click();
   await expect(page.locator('[data-lesson]').first()).toContainText('Tour: the architecture');
   await expect(page.locator('[data-lesson]').first()).toHaveAttribute('aria-current', 'step');
+  await page.getByRole('tab', { name: 'What a cluster is 0 of 2 done' }).press('ArrowDown');
+  await expect(page.getByRole('tabpanel', { name: 'Your first application' })).toContainText('Your first Pod');
   await page.goto('./#exam=cka&placement=in-thread');
   await expect(page.getByRole('heading', { name: /CKA/ })).toBeVisible();
 });

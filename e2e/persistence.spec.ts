@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { BARE, openPaused, run } from './cluster-page.ts';
+import { chooseTab } from './course-page.ts';
 
 const PROGRESS = 'src/ui/lessons/fixtures/progress-1.json';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -42,6 +43,7 @@ test('the page asks for persistent storage with the first work, and tells a refu
 
   await page.goto('about:blank');
   await page.goto(`./${BARE}&lesson=`);
+  await chooseTab(page, 'My work');
   await page.getByLabel('Open a progress file').setInputFiles(PROGRESS);
   await expect(page.getByRole('dialog')).toContainText('This browser may delete your progress.');
   expect(await requests()).toBe(1);
@@ -50,17 +52,21 @@ test('the page asks for persistent storage with the first work, and tells a refu
 
 test('a progress file opens by a button and by a drop, and joins the present progress', async ({ page }) => {
   const requests = await answerWith(page, true);
-  const list = page.getByRole('dialog', { name: 'Lessons' });
+  const list = page.getByRole('dialog', { name: 'Course' });
   const text = await readFile(PROGRESS, 'utf8');
   await page.goto(`./${BARE}&lesson=`);
+  await chooseTab(page, 'My work');
   await page.getByLabel('Open a progress file').setInputFiles('package.json');
   await expect(list.getByRole('alert')).toContainText('This is not a progress file.');
   expect(await requests()).toBe(0);
   await page.getByLabel('Open a progress file').setInputFiles(PROGRESS);
-  await expect(list.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
+  await expect(list.getByRole('status')).toContainText('1 done');
   await expect(list).toContainText('Your progress stays in this browser.');
   expect(await requests()).toBe(1);
   expect(await downloaded(page, 'Download my progress')).toBe(text);
+  await chooseTab(page, 'Lessons');
+  await list.getByRole('searchbox').fill('it-comes-back');
+  await expect(list.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
   expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
 
   await page.reload();
@@ -69,7 +75,9 @@ test('a progress file opens by a button and by a drop, and joins the present pro
   await expect(page.getByRole('alert')).toContainText('truncated or damaged');
   await drop(page, `\ufeff${text.replace('it-comes-back', 'tour').replaceAll('\n', '\r\n')}`);
   await expect(list.getByRole('status')).toContainText('1 done, 1 started');
-  for (const name of ['tour', 'it-comes-back'])
+  for (const name of ['tour', 'it-comes-back']) {
+    await list.getByRole('searchbox').fill(name);
     await expect(list.locator(`[data-lesson="${name}"]`)).toContainText('Done');
+  }
   await expect(cardOf(page)).toHaveCount(0);
 });

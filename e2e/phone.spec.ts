@@ -87,7 +87,7 @@ test('a beginner looks up a term, and finds Apply and the course’s search on t
   await tab('Lesson').tap();
   await lesson.choose('All lessons');
   await expect(page.getByRole('searchbox')).not.toBeFocused();
-  await page.getByRole('link', { name: 'Famous outages' }).tap();
+  await page.getByRole('tab', { name: 'Famous outages' }).tap();
   await expect(page.getByRole('heading', { name: 'Famous outages' })).toBeInViewport();
 
   await page.getByRole('searchbox').fill('zalando DNS');

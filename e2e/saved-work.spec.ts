@@ -6,6 +6,7 @@ import { lessonHash } from '../src/course/homework/hand-in.ts';
 import { must } from '../src/lib/assert.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
 import { BARE, booted, choose, openCluster, pasteLine, run, SMALL } from './cluster-page.ts';
+import { openTeacherTool } from './course-page.ts';
 import { press } from './exam-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { autosavesOf, recordingOf } from './session.ts';
@@ -134,6 +135,7 @@ test("a lesson's row returns to the lesson in progress, even after another lesso
   const lesson = new LessonPage(page);
   const openRow = async (name: string): Promise<void> => {
     await press(page, 'Course');
+    await page.getByRole('searchbox').fill(name);
     await page.locator(`[data-lesson="${name}"]`).click();
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await lesson.ready();
@@ -181,8 +183,7 @@ test('a new draft sets the earlier one aside', async ({ page }) => {
   await page.evaluate((text) => localStorage.setItem('kubarium.lesson-draft', text), LESSON);
   const edit = async (): Promise<void> => {
     await booted(page);
-    await press(page, 'Course');
-    await press(page, 'Edit your lesson');
+    await openTeacherTool(page, 'Edit your lesson');
     await expect(page.locator('dialog .view-lines')).toContainText('format:');
   };
   await edit();
@@ -234,8 +235,7 @@ test("another lesson and another draft don't overwrite those of 0.11.0 @sweep", 
   const lesson = new LessonPage(page);
   await page.goto(`./#${fragmentOf({ text: LESSON })}&placement=in-thread`);
   await lesson.ready();
-  await press(page, 'Course');
-  await press(page, 'Edit your lesson');
+  await openTeacherTool(page, 'Edit your lesson');
   await press(page, 'Copy the open lesson');
   await page.getByText('Earlier drafts (1)').click();
   await press(page, 'Open My lesson');
@@ -286,8 +286,7 @@ test('a stored grading of the first version opens, until the teacher clears it @
     { handIn, grades },
   );
   const openGrades = async (): Promise<void> => {
-    await press(page, 'Course');
-    await press(page, 'Grade homework');
+    await openTeacherTool(page, 'Grade homework');
   };
   await openGrades();
   await expect(page.getByRole('row').filter({ hasText: 'Student Ä' })).toContainText(/3.75 of 7.5partly solved/);

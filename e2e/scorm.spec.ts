@@ -7,6 +7,7 @@ import { parseAssignment } from '../src/course/homework/assignment.ts';
 import { scormPackage } from '../src/course/homework/scorm-package.ts';
 import { contentsOf } from '../src/lib/carried-contents.ts';
 import { BARE, closeAllPages } from './cluster-page.ts';
+import { chooseTab } from './course-page.ts';
 import { press } from './exam-page.ts';
 import { serveDist, type Served } from './serve-dist.ts';
 import { LESSON, look, save, watchProblems } from './single-file.ts';
@@ -57,7 +58,9 @@ test("a package reports its student's score, resumes on another computer, and ke
   await page.goto(`./${BARE}`);
   await press(page, 'Menu');
   await page.getByRole('menuitem', { name: 'Course' }).click();
+  await chooseTab(page, 'Your first application');
   await expect(page.locator('[data-lesson=first-pod]')).toBeInViewport({ ratio: 1 });
+  await chooseTab(page, 'For teachers');
   await press(page, 'Make an assignment');
   await page.getByLabel('Title').fill('Q&A <1>');
   await page.getByLabel('The shop does not answer').check();

@@ -7,6 +7,7 @@ import { CANARY, hasCanary } from '../src/drill/secrets/canary.testing.ts';
 import { SAMPLE_SHOP } from '../src/ui/drill/sample-shop.ts';
 import { unsealDrill } from '../src/ui/drill/stored-manifests.ts';
 import { choose, dropFile, openPaused, run } from './cluster-page.ts';
+import { openTeacherTool } from './course-page.ts';
 import { LessonPage } from './lesson-page.ts';
 
 const SECRET = `apiVersion: v1\nkind: Secret\nmetadata: { name: key }\nstringData: { word: ${CANARY} }\n`;
@@ -84,8 +85,7 @@ test('a lab start asks about a Secret among its files @sweep', async ({ page }) 
   await page.goto('./#empty=true&placement=in-thread');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await new LessonPage(page).type('true');
-  await button('Course').click();
-  await button('Use your lab sheet').click();
+  await openTeacherTool(page, 'Use your lab sheet');
   const folder = test.info().outputPath('lab');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'key.yaml'), SECRET);

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { BARE, booted, choose, dropFault, pasteLine } from './cluster-page.ts';
+import { openTeacherTool } from './course-page.ts';
 import { press } from './exam-page.ts';
 import { RAN, runJavaScript } from './javascript-run.ts';
 import { LessonPage } from './lesson-page.ts';
@@ -62,8 +63,7 @@ test('the file saves itself, keeps its path out of links, and outlasts a cleared
 test('an assignment is made, solved and graded with files alone @sweep', async ({ page }) => {
   const problems = watchProblems(page);
   await page.goto(fileUrl() + BARE);
-  await press(page, 'Course');
-  await press(page, 'Make an assignment');
+  await openTeacherTool(page, 'Make an assignment');
   await page.getByLabel('Add a lesson file').setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(LESSON) });
   await expect(page.getByLabel('Give students').getByRole('option')).toHaveText([/HTML/, /assignment file/, /SCORM/]);
   const assignment = await save(page, 'Save the HTML file');

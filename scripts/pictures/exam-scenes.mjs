@@ -43,6 +43,7 @@ const terminalReady = ({ page }) => page.locator('.xterm:visible').waitFor();
 async function startQuiz(studio) {
   const { page } = studio;
   await studio.press('Course');
+  await studio.press('My work', 'tab');
   await studio.press('My homework');
   // The dialog still offers the quiz after the first attempt.
   const file = page.getByLabel('Open a file');

@@ -169,6 +169,7 @@ async function tools(studio) {
   await studio.press('Why?');
   await studio.picture('admission');
   await studio.press('Course');
+  await studio.press('For teachers', 'tab');
   await studio.press('Write a lesson from this run');
   await page.locator('dialog .view-line').first().waitFor();
   await studio.picture('lesson-editor');
@@ -179,6 +180,7 @@ async function lesson(studio) {
   await studio.type('kubectl get pods --show-labels');
   await studio.picture('work');
   await studio.press('Course');
+  await studio.press('For teachers', 'tab');
   await studio.press('Make an assignment');
   await studio.page.getByLabel('Title').fill('Week 1');
   for (const title of ['Your first Pod', 'Look inside']) await studio.page.getByLabel(title).check();

@@ -225,7 +225,9 @@ export async function load(source: Source, { seed, placement, version, hash }: C
 /** Assignments and live labs report each student's progress, which a start doesn't have. */
 export function requireSteps(opening: Opening): Opening {
   if (opening.lesson.kind !== 'start') return opening;
-  throw new Error('This is a start, which has no goals to track. Add some under Course, Use your lab sheet.');
+  throw new Error(
+    'This is a start, which has no goals to track. Add some under Course, For teachers, Use your lab sheet.',
+  );
 }
 
 async function textsOf(name: string, version?: MinorVersion, hash = ''): Promise<Pick<Opening, 'text' | 'superseded'>> {
