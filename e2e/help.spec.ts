@@ -24,6 +24,14 @@ test('Help loads on demand, shows the manual and follows its links', async ({ pa
   await help.getByRole('button', { name: 'Back' }).click();
   await expect(heading('The terminal')).toBeInViewport();
 
+  const search = help.getByRole('combobox', { name: 'Search the manual' });
+  await search.fill('readiness probes');
+  await expect(help.getByRole('option').first()).toContainText('Glossary');
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await search.press('Enter');
+  await expect(heading('Glossary')).toBeFocused();
+  await expect(help.getByRole('listitem').filter({ hasText: /^readiness probe:/ })).toBeInViewport();
+
   // On a busy page, the next key can arrive before the dialog's close event, so hold that event back.
   await page.evaluate(() => addEventListener('close', (event) => event.stopPropagation(), { capture: true }));
   await page.keyboard.press('Escape');

@@ -7,7 +7,9 @@ import { Markdown, type LinkAction } from '../widgets/markdown.tsx';
 import { useRun } from '../session/use-run.ts';
 import { singleFile } from '../base/single-file.ts';
 import css from './help.module.css';
+import { HelpSearch } from './help-search.tsx';
 import { CHANGELOG, PAGES, pictureOf, placeOf, SECTIONS, type Place } from './pages.ts';
+import { bestMatch } from './search.ts';
 
 const STARTS: Readonly<Record<string, readonly Place[]>> = {
   changes: [CHANGELOG],
@@ -21,9 +23,14 @@ export function HelpDialog(): ReactNode {
   const place = places.at(-1);
   const page = PAGES.find(({ file }) => file === place?.file) ?? PAGES[0];
   const article = useRef<HTMLElement>(null);
-  useEffect(() => showHeading(article.current, place?.anchor), [place]);
+  const [isSearching, setSearching] = useState(false);
+  useEffect(() => showPlace(article.current, place), [place]);
   if (page === undefined) return null;
-  const go = (next: Place): void => setPlaces([...places, next]);
+  const visit = (visited: readonly Place[]): void => {
+    setPlaces(visited);
+    setSearching(false);
+  };
+  const go = (next: Place): void => visit([...places, next]);
   const actionOf: LinkAction = (href) => {
     const target = placeOf(href, page.file);
     return target && (() => go(target));
@@ -43,9 +50,12 @@ export function HelpDialog(): ReactNode {
             </div>
           ))}
         </nav>
-        <article ref={article} aria-label={page.title} tabIndex={0}>
-          <Markdown key={page.file} text={page.text} topLevel={3} actionOf={actionOf} pictureOf={pictureOf} />
-        </article>
+        <div className={css.reader}>
+          <HelpSearch isOpen={isSearching} setOpen={setSearching} go={go} />
+          <article ref={article} aria-label={page.title} tabIndex={0} hidden={isSearching}>
+            <Markdown key={page.file} text={page.text} topLevel={3} actionOf={actionOf} pictureOf={pictureOf} />
+          </article>
+        </div>
       </div>
       <div className={appCss.row}>
         <button type="button" className={appCss.button} onClick={() => run.view.getState().set({ dialog: 'lessons' })}>
@@ -55,7 +65,7 @@ export function HelpDialog(): ReactNode {
           Save the licences
         </button>
         {place !== undefined && (
-          <button type="button" className={appCss.button} onClick={() => setPlaces(places.slice(0, -1))}>
+          <button type="button" className={appCss.button} onClick={() => visit(places.slice(0, -1))}>
             Back
           </button>
         )}
@@ -74,9 +84,22 @@ async function saveLicenses(): Promise<void> {
 }
 
 /** The heading also takes the focus, because the link that had it is gone. */
-function showHeading(article: HTMLElement | null, anchor: string | undefined): void {
+function showPlace(article: HTMLElement | null, { anchor, repeat = 0, words }: Partial<Place> = {}): void {
   const headings = [...(article?.querySelectorAll<HTMLElement>('[data-anchor]') ?? [])];
-  const heading = headings.find(({ dataset }) => dataset['anchor'] === anchor) ?? headings[0];
+  const heading = headings.filter(({ dataset }) => dataset['anchor'] === anchor)[repeat] ?? headings[0];
   heading?.scrollIntoView();
   heading?.focus({ preventScroll: true });
+  article?.querySelector('[data-found]')?.removeAttribute('data-found');
+  if (heading !== undefined && words !== undefined) showMatch(heading, words);
+}
+
+/** A section can be longer than the dialog, so this marks its best match and scrolls to it. */
+function showMatch(heading: HTMLElement, words: readonly string[]): void {
+  if (words.every((word) => heading.textContent.toLowerCase().includes(word))) return;
+  const blocks: Element[] = [];
+  for (let next = heading.nextElementSibling; next?.matches('[data-anchor]') === false; next = next.nextElementSibling)
+    blocks.push(...(next.matches('ul, ol, table') ? next.querySelectorAll('li, tbody tr') : [next]));
+  const match = bestMatch(blocks, ({ textContent }) => textContent, words);
+  match?.setAttribute('data-found', '');
+  match?.scrollIntoView({ block: 'nearest' });
 }

@@ -83,6 +83,10 @@ export const PAGES: readonly HelpPage[] = SECTIONS.flatMap(({ pages }) => pages)
 export interface Place {
   readonly file: string;
   readonly anchor?: string | undefined;
+  /** Skips this many headings with the same anchor. */
+  readonly repeat?: number;
+  /** The words of the search that led here. */
+  readonly words?: readonly string[];
 }
 
 /** Former pages that are now sections of other pages. */
