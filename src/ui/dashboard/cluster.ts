@@ -12,6 +12,8 @@ export interface Cluster {
   now(): Micros;
   /** Opens a text in an editor. Resolves to undefined if the user closes it without saving. */
   edit(path: string, text: string): Promise<string | undefined>;
+  /** The laptop's files and the editor's unsaved texts. Without them, a new manifest goes through `edit`. */
+  readonly drafts?: { has(path: string): boolean; open(path: string, text: string): void };
   /** Types a command into a terminal. Without a terminal, the user copies the command. */
   readonly type?: ((command: string) => void) | undefined;
   /** Selects an object on the map. */

@@ -3,6 +3,8 @@ import type { ServerResponse } from 'node:http';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { fakeTimeouts, openLoopback, until, type Loopback } from '../session/loopback.testing.ts';
 import type { Cluster } from './cluster.ts';
+import { create } from './create.ts';
+import { useDashboard } from './dashboard-store.ts';
 import { createFetchClient } from './fetch-client.ts';
 import { followTable, NOTHING, type TableState } from './follow-table.ts';
 import { runKubectl } from './kubectl.ts';
@@ -118,4 +120,24 @@ it.each([
   expect(printed).toContain('has downloaded kubectl-edit-');
   expect(await (saved.mock.calls[0]?.[0] as Blob).text()).toContain('colour: blue');
   expect(requests.filter((method) => method === 'PATCH')).toHaveLength(1);
+});
+
+it('Create reopens a rejected manifest with the error, until the server accepts it', async () => {
+  trouble = { method: 'POST', act: forbids };
+  const opened: string[] = [];
+  const cluster: Cluster = {
+    client: createFetchClient(() => true),
+    server: 'http://localhost:8001',
+    now: () => 0,
+    async edit(_path, text) {
+      if (opened.push(text) === 3) trouble = undefined;
+      return opened.length > 3 ? undefined : text;
+    },
+  };
+  const names = { plural: 'configmaps', singular: '', shortNames: [], categories: [], subresources: [] };
+  await create(cluster, { ...RESOURCE, ...names, group: '', version: 'v1', preferred: true });
+  expect(opened[0]).toMatch(/kind: ConfigMap\n.*name: my-configmap\n {2}namespace: default/s);
+  expect(opened[1]).toMatch(/^#! .*no role\n# Saving creates/);
+  expect(opened.slice(2)).toEqual([opened[1]]);
+  expect(useDashboard.getState().said).toMatchObject({ text: expect.stringContaining('created'), bad: false });
 });

@@ -24,12 +24,18 @@ export function cacheOf(cluster: Cluster): Map<string, CacheEntry> {
  * Runs kubectl in the page. The dashboard does everything that a command can do with this command, so both behave the same. Users see the
  * command and can learn it.
  */
-export function runKubectl(cluster: Cluster, argv: readonly string[], print: (text: string) => void): Running {
+export function runKubectl(
+  cluster: Cluster,
+  argv: readonly string[],
+  print: (text: string) => void,
+  input = '',
+): Running {
   const cancels = new Set<() => void>();
-  const io = ioOf(cluster, print, (cancel) => {
+  const onInterrupt: KubectlIo['onInterrupt'] = (cancel) => {
     cancels.add(cancel);
     return () => void cancels.delete(cancel);
-  });
+  };
+  const io = ioOf(cluster, print, onInterrupt, input);
   const run = async (): Promise<number> => {
     const { kubectl } = await import('../../cli/kubectl/kubectl.ts');
     return kubectl(argv, io);
@@ -46,6 +52,7 @@ export function ioOf(
   cluster: Cluster,
   print: (text: string) => void,
   onInterrupt: KubectlIo['onInterrupt'],
+  input = '',
 ): KubectlIo {
   const { client, server } = cluster;
   const config = {
@@ -71,7 +78,7 @@ export function ioOf(
     stderr: print,
     stdin: {
       isTerminal: false,
-      readAll: () => Promise.resolve(''),
+      readAll: () => Promise.resolve(input),
       connect: () => ({ receive: () => undefined, close: () => undefined }),
     },
     files: { workingDirectory: '/', read: () => undefined, list: () => undefined, write },

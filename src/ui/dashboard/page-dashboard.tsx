@@ -28,6 +28,16 @@ function clusterOf(run: Run): Cluster {
     version: initialVersion(run),
     now: () => run.options.epoch + run.trace.getState().live.status.now,
     edit: () => Promise.resolve(undefined),
+    drafts: {
+      has(path) {
+        const { files, drafts } = run.work.state.getState();
+        return files.has(path) || drafts.has(path);
+      },
+      open(file, text) {
+        run.work.setDraft(file, text);
+        run.view.getState().set({ left: { kind: 'editor', file }, large: false });
+      },
+    },
     type: (command) => runInTerminal(run, [command]),
     unlessTyping: (action) => typingOf(run).hold(action),
     select: (uid) => selectOnMap(run, uid),

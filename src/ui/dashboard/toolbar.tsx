@@ -5,6 +5,7 @@ import { compareStrings } from '../../lib/order.ts';
 import { onEscape } from '../commands/keyboard.ts';
 import { actionsFor, keyName } from './actions.ts';
 import type { Cluster } from './cluster.ts';
+import { create } from './create.ts';
 import {
   EVERYTHING,
   KINDS,
@@ -48,6 +49,9 @@ export function Toolbar({ cluster, kinds, readOnly }: ToolbarProps): ReactNode {
             <NamespaceChoice cluster={cluster} resource={namespaces} />
           )}
           <Filter place={place} />
+          {!readOnly && (
+            <CreateButton cluster={cluster} resource={kinds.all.get(place.type) ?? kinds.all.get('deployments.apps')} />
+          )}
         </>
       ) : (
         <b className={css.title}>
@@ -59,6 +63,28 @@ export function Toolbar({ cluster, kinds, readOnly }: ToolbarProps): ReactNode {
         ?
       </button>
     </div>
+  );
+}
+
+/** A list of several kinds offers a Deployment. */
+function CreateButton({
+  cluster,
+  resource,
+}: {
+  readonly cluster: Cluster;
+  readonly resource: ApiResource | undefined;
+}): ReactNode {
+  const canCreate = resource?.verbs.includes('create') === true;
+  return (
+    <button
+      type="button"
+      className={`${css.tool} ${css.create}`}
+      disabled={!canCreate}
+      title={canCreate ? `Open a new ${resource.kind} in the editor` : "Objects of this kind can't be created"}
+      onClick={() => resource && void create(cluster, resource)}
+    >
+      Create
+    </button>
   );
 }
 
