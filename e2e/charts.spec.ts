@@ -43,3 +43,14 @@ test('metrics cover the whole run, follow the selection, lead to a moment and co
   await page.getByRole('group', { name: /scale/ }).getByRole('button', { name: 'Without it?' }).click();
   await expect(visits).toContainText(/A: 2 failed\s*B: 2 served/);
 });
+
+test('Metrics opens with the memory of an application that leaks @sweep', async ({ page }) => {
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  await run(cluster, 'k create deploy cart --image=nginx; k create deploy web --image=nginx; sleep 15');
+  await run(cluster, 'fault memory-leak 20Mi/s deploy/web');
+  await passTime(page, 5);
+  const timeline = page.getByRole('region', { name: 'timeline' });
+  await timeline.getByRole('button', { name: 'Metrics' }).click();
+  await expect(timeline.getByRole('button', { name: 'Metrics: web' })).toBeVisible();
+  await expect(timeline.getByRole('group', { name: / Pod$/ }).first()).toContainText(/^Memory per Pod\s*\d{2,}Mi/);
+});

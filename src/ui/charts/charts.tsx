@@ -16,6 +16,7 @@ import { remNow } from '../widgets/panes/frame-store.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { ChartMenu } from './chart-menu.tsx';
 import css from './charts.module.css';
+import { leakFirst, leakingApplications } from './leak.ts';
 import { Plot } from './plot.tsx';
 import { useSize } from './use-size.ts';
 
@@ -38,10 +39,12 @@ export function Charts({ end, sides }: Props): ReactNode {
   const progress = sources.map(({ id, series }) => `${id} ${series.until}`).join();
   const sheet = useMemo(() => {
     const { series } = modelOf(run);
-    const { subject = selectedSubject(run) ?? usualSubject(series), names } = choiceOf(words);
-    return sheetOf(sources, { subject, names, end });
+    const leaking = isVeiled ? [] : leakingApplications(modelOf(run));
+    const { subject = selectedSubject(run) ?? leaking[0] ?? usualSubject(series), names } = choiceOf(words);
+    const made = sheetOf(sources, { subject, names, end });
+    return names.length === 0 && leaking.includes(subject) ? { ...made, charts: leakFirst(made.charts) } : made;
     // eslint-disable-next-line react-hooks/exhaustive-deps -- `progress` tells that the sources have changed
-  }, [run, words, end, progress]);
+  }, [run, words, end, progress, isVeiled]);
   useEffect(() => followSelection(run), [run]);
   const flags = placeFlags(isVeiled ? [] : allFlags(modelOf(run)), end);
   return (

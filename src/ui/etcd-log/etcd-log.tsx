@@ -10,16 +10,19 @@ import {
   type RefCallback,
 } from 'react';
 import { useShallow } from 'zustand/shallow';
+import { sortBy } from '../../lib/order.ts';
 import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { remNow } from '../widgets/panes/frame-store.ts';
-import { Crown } from '../base/icons.tsx';
+import { Crown, Icon } from '../base/icons.tsx';
 import { logRows, ownLastWrite, type LogRow } from '../../observe/selectors/log-rows.ts';
 import { ownRows } from '../../observe/selectors/own-rows.ts';
 import { memberRows } from '../../observe/selectors/etcd-members.ts';
+import { etcdNews, isAboutEtcd, type EtcdNews } from '../../observe/selectors/etcd-news.ts';
 import { writeText } from '../../observe/selectors/write-text.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useTick } from '../session/use-world.ts';
+import { useVeil } from '../stores/guide.ts';
 import { etcdHosts } from '../stores/map-layout.ts';
 import css from './etcd-log.module.css';
 import { MemberActions } from './etcd-members.tsx';
@@ -29,7 +32,7 @@ const EntryCard = late(async () => (await import('./entry-card.tsx')).EntryCard)
 const ROWS = 80;
 const SCREENS_OF_ROWS = 3;
 
-/** The changes to the user's objects, or the raw log: a column per member and a row per index, with the entry's term. */
+/** The changes to the user's objects and to etcd's leadership, or the raw log: a column per member and a row per index, with the entry's term. */
 export function EtcdLog(): ReactNode {
   const column = useColumns();
   const isRaw = useView((view) => view.isRawLog === true);
@@ -49,8 +52,10 @@ export function EtcdLog(): ReactNode {
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the tick tells that it changed
     [world, history, column, tick, renewals, entry, isRaw, limit],
   );
+  const news = useNews(isRaw, tick);
+  const lines = isRaw ? rows : sortBy([...news, ...rows], timeOf).slice(-limit);
   // A chosen row can be anywhere, so all of them are elements then.
-  const above = entry === undefined ? Math.max(0, rows.length - count) : 0;
+  const above = entry === undefined ? Math.max(0, lines.length - count) : 0;
   const empty = isRaw ? 'No member has written to its log yet.' : 'Changes to your objects appear here.';
   const walk = (event: KeyboardEvent): void => {
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
@@ -74,19 +79,54 @@ export function EtcdLog(): ReactNode {
         >
           <table>
             <tbody>
-              {rows.slice(above).map((row) => (
-                <Row key={row.index} row={row} last={row.index === commit} chosen={row.index === entry} />
-              ))}
+              {lines
+                .slice(above)
+                .map((row) =>
+                  'index' in row ? (
+                    <Row key={row.index} row={row} last={row.index === commit} chosen={row.index === entry} />
+                  ) : (
+                    <NewsRow key={`${row.kind} ${row.at}`} news={row} />
+                  ),
+                )}
             </tbody>
           </table>
           <i style={{ height: `calc(${above} * var(--target))` }} />
-          {commit === 0 && rows.length === 0 && <p className={css.empty}>{empty}</p>}
+          {commit === 0 && lines.length === 0 && <p className={css.empty}>{empty}</p>}
         </div>
       </div>
       <Boundary part="This entry" shows={entry}>
         {entry !== undefined && <EntryCard world={world} history={history} index={entry} hosts={column} />}
       </Boundary>
     </div>
+  );
+}
+
+const timeOf = (line: LogRow | EtcdNews): number => ('index' in line ? (line.written?.at ?? 0) : line.at);
+
+/** Like the timeline's flags, the news would give an exercise's cause away. */
+function useNews(isRaw: boolean, tick: number): readonly EtcdNews[] {
+  const isHidden = useVeil() === 'exercise' || isRaw;
+  const history = useTrace(({ model }) => model.history);
+  // Without a quorum, no write makes the log render again.
+  const newest = useTrace(({ model }) => model.history.notices.items.findLast(isAboutEtcd));
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- the history is one mutable object
+  return useMemo(() => (isHidden ? [] : etcdNews(history)), [isHidden, history, newest, tick]);
+}
+
+const NEWS_ICONS = {
+  election: <Crown label="leader" />,
+  'quorum-lost': <Icon name="close" />,
+  'quorum-back': <Icon name="check" />,
+};
+
+function NewsRow({ news: { kind, subject, change } }: { readonly news: EtcdNews }): ReactNode {
+  return (
+    <tr className={css.news} data-kind={kind}>
+      <td className={css.index}>{NEWS_ICONS[kind]}</td>
+      <td className={css.key}>
+        <b>{subject}</b> {change}
+      </td>
+    </tr>
   );
 }
 

@@ -85,6 +85,19 @@ describe('the map', () => {
   });
 });
 
+describe('the etcd log', () => {
+  it('shows elections, and a lost quorum until it returns', async () => {
+    const log = () => screen.getByRole('region', { name: 'etcd log' });
+    const app = await renderApp(await threeControlPlanes(), 'worker-2 powered off');
+    await expectText(log, /etcd election cp-\d leads in term 3/);
+    expect(log().textContent).not.toContain('quorum');
+    await app.advanceTo('quorum lost');
+    await expectText(log, /etcd lost its quorum all writes fail$/);
+    await app.advanceTo('quorum back');
+    await expectText(log, /all writes fail.*etcd has a quorum again.*etcd election/);
+  });
+});
+
 describe('Why?', () => {
   it('identifies a stand-in, and tells it apart from a new Pod with the same name', async () => {
     const app = await renderApp(await smallCluster(), 'first twin running');

@@ -117,6 +117,10 @@ export const threeControlPlanes = defineTrace({ controlPlanes: 3, workers: 2 }, 
   for (const host of ['cp-1', 'cp-2', 'cp-3']) if (host !== leader) cluster.fault(`power-off ${host}`);
   await cluster.runFor(20 * SECOND);
   mark('quorum lost');
+
+  cluster.fault('heal all');
+  await cluster.runFor(15 * SECOND);
+  mark('quorum back');
 });
 
 export const olderVersion = defineTrace({ version: '1.35', controlPlanes: 1, workers: 1 }, async (cluster, mark) => {
