@@ -105,8 +105,9 @@ function ongoing(
   const failed = sum(bad, ({ troubles }) => countOf(troubles));
   const during = countOf(seconds.filter(({ at }) => at >= first.at && at <= last.at));
   const good = countOf(seconds.filter(({ at }) => at > last.at));
-  // The two extra requests keep a single failure from passing for a total outage that has ended.
-  if ((1 - failed / (during + 2)) ** good < UNLIKELY) return undefined;
+  // One or two failures in a row don't yet show a total outage, which the first good requests would end.
+  const doubt = failed > 2 ? 0.5 : 2;
+  if ((1 - failed / (during + doubt)) ** good < UNLIKELY) return undefined;
   const counts = bad
     .filter(({ at }) => at > last.at - SHORT_WINDOW)
     .flatMap(({ troubles }) => troubles)
