@@ -70,10 +70,8 @@ function ofPolicies(moment: Moment): Headline | undefined {
   // Calls from before the last change say nothing about the present policies.
   const changedAt = history.byRevision.get(world.changed.get(POLICIES) ?? 0)?.[0]?.at ?? 0;
   const since = Math.max(now - RECENT, changedAt);
-  const dial = [...world.dials, ...world.calls.values()].findLast(
-    ({ result, at }) => result === 'barred' && at >= since,
-  );
-  if (dial === undefined) return undefined;
+  const dial = world.barredDial;
+  if (dial === undefined || dial.at < since) return undefined;
   const [caller, callee] = [podOf(world, dial.caller), podOf(world, dial.callee)];
   const trip = history.trips.items.findLast(({ connection }) => connection === dial.connection);
   const reason = trip && diagnoseConnection(moment, trip);

@@ -157,7 +157,7 @@ function foldPacket(fold: CallFold, packet: Packet): void {
   const unanswered = link.pending.filter(({ response }) => response === undefined);
   const oldest = (requests: readonly Pending[]): Pending | undefined =>
     requests.find((request) => request.cause === cause) ?? requests[0];
-  if (packet.from === link.client) {
+  if (isFromClient(link, packet)) {
     if (packet.packet <= link.sent) return;
     let { pending, handshake } = link;
     const cancelled = label?.closes === 'cancel' ? oldest(pending) : undefined;
@@ -182,6 +182,12 @@ function foldPacket(fold: CallFold, packet: Packet): void {
   // A connection that is in use must not be the oldest one.
   traffic.links.delete(id);
   traffic.links.set(id, link);
+}
+
+/** One process can be at both ends, as with kubectl port-forward or a Pod that calls its own Service. */
+function isFromClient({ client, server, pending }: Link, { from, label }: Packet): boolean {
+  if (server !== client) return from === client;
+  return label?.shape === undefined ? pending.length === 0 : label.shape !== 'answer';
 }
 
 /** Passes on what only the server's own response tells. Returns the party that has responded. */
@@ -218,7 +224,7 @@ function foldClose(fold: CallFold, id: string, { at, source }: TraceHead, reason
   const link = settle(fold, id, known, at);
   const { began, cause, handshake, client } = link;
   // The record comes from the end that learns of the close.
-  const hasClientClosed = source !== client;
+  const hasClientClosed = source !== client || link.server === client;
   if (handshake !== undefined && (hasClientClosed || reason === 'closed'))
     return finish(fold, id, link, { began, cause }, began + handshake);
   if (fold.world.processes.get(client)?.state === 'exited') return;

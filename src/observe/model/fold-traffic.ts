@@ -2,14 +2,11 @@ import { resultOf } from '../../api/visitors.ts';
 import { SECOND, type ProcessId } from '../../sim/env.ts';
 import type { LoadRecord } from '../../sim/load-records.ts';
 import type { DialRecord, TraceEvent, TraceHead, TraceNote } from '../../sim/trace.ts';
-import { revisionOf } from './colours.ts';
-import { PREFIX, readAs } from '../store/stored.ts';
 import { residentsOf } from './residents.ts';
 import { addressOf } from './trips.ts';
 import { hostOf, type Dial, type SandboxState, type VisitCounts, type VisitTotal, type World } from './world.ts';
 
 const MAX_DIALS = 60;
-const MAX_CALLS = 1_000;
 const MAX_URLS = 200;
 export const RECENT_SECONDS = 10;
 export const NO_VISITS: VisitCounts = { served: 0, slow: 0, rejected: 0, failed: 0 };
@@ -31,9 +28,8 @@ export function foldDial(world: World, event: Extract<TraceEvent, { kind: 'conne
   if (attempt?.protocol !== 'pod') return false;
   const { from, to, dialled, rules, cause, began } = attempt;
   const caller = podOfProcess(world, from);
-  const stored = caller === undefined ? undefined : world.pods.get(PREFIX.pods + caller.pod);
   const address = addressOf(attempt);
-  const side = rules.map(({ comment = '' }) => /^no policy allows this (\w+)/.exec(comment)?.[1]).find(Boolean);
+  const isBarred = rules.some(({ comment }) => comment?.startsWith('no policy allows'));
   const dial: Dial = {
     at: began,
     connection: event.connection,
@@ -41,16 +37,15 @@ export function foldDial(world: World, event: Extract<TraceEvent, { kind: 'conne
     from,
     caller: caller?.uid,
     callee: (to === undefined ? podAt(world, address) : podOfProcess(world, to))?.uid,
-    revision: stored === undefined ? '' : revisionOf(readAs('pods', stored)),
     dialled,
-    result: side === undefined ? attempt.result : 'barred',
-    ...(side === undefined ? {} : { barrier: side === 'egress' ? 'egress' : 'ingress' }),
+    result: isBarred ? 'barred' : attempt.result,
   };
   // A lost packet is sent again, and the newest record tells how the attempt stands.
   const others = world.dials.filter(({ connection }) => connection !== dial.connection);
   if (event.kind !== 'drop' || event.at - began < 500_000) world.dials = [...others.slice(1 - MAX_DIALS), dial];
-  const key = `${dial.revision} ${dialled}`;
-  if (dial.revision !== '' && (world.calls.get(key)?.at ?? 0) <= began) putNewest(world.calls, key, dial, MAX_CALLS);
+  const { barredDial } = world;
+  if (isBarred && began >= (barredDial?.at ?? 0)) world.barredDial = dial;
+  if (dial.result === 'open' && barredDial?.from === from && barredDial.dialled === dialled) delete world.barredDial;
   return true;
 }
 

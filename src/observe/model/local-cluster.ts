@@ -33,10 +33,11 @@ export function forgetMachine(world: World, host: string): void {
 
 /** Forgets what belongs neither to a machine nor to the store. */
 export function forgetCluster(world: World): void {
-  const { entries, colours, backends, encryptedStatuses, helmOperations, calls } = world;
-  for (const map of [entries, colours, backends, encryptedStatuses, helmOperations, calls]) map.clear();
+  const { entries, colours, backends, encryptedStatuses, helmOperations } = world;
+  for (const map of [entries, colours, backends, encryptedStatuses, helmOperations]) map.clear();
   world.names = { nodes: new Map(), machines: new Map(), members: new Map() };
   world.dials = [];
   world.traffic = createTraffic();
+  delete world.barredDial;
   delete world.usage;
 }

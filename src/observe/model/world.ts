@@ -65,8 +65,8 @@ export interface World extends Store {
   visits: Map<string, VisitTotal>;
   /** The newest connections of pods and visitors. */
   dials: readonly Dial[];
-  /** The last connection from each revision of an application to each address. */
-  calls: Map<string, Dial>;
+  /** The last one that a NetworkPolicy dropped, until its Pod gets through. Heavy traffic soon pushes it out of `dials`. */
+  barredDial?: Dial;
   /** Read it with `callGraphOf`. */
   traffic: Traffic;
   /** Read them with `uplinkOf`. */
@@ -118,13 +118,9 @@ export interface Dial {
   /** Uids of the pod that dials, and of the pod to which the packet rules lead. */
   readonly caller: string | undefined;
   readonly callee: string | undefined;
-  /** The caller's revision (`stores/colours`), which outlives the pod. */
-  readonly revision: string;
   readonly dialled: string;
   /** 'barred': a NetworkPolicy drops it. 'lost': nothing answers. */
   readonly result: 'open' | 'refused' | 'barred' | 'lost';
-  /** The side whose policy drops it. */
-  readonly barrier?: 'ingress' | 'egress';
 }
 
 export type RegularVisit = Extract<TraceNote, { readonly type: 'visitors' }>['visitors'][number];
@@ -334,7 +330,6 @@ export function createWorld(): World {
     visitors: [],
     visits: new Map(),
     dials: [],
-    calls: new Map(),
     traffic: createTraffic(),
     uplinks: new Map(),
   };
@@ -366,7 +361,6 @@ export function copyWorld(world: World): World {
     encryptedStatuses: new Map(world.encryptedStatuses),
     helmOperations: new Map(world.helmOperations),
     visits: new Map(world.visits),
-    calls: new Map(world.calls),
     traffic: copyTraffic(world.traffic),
     uplinks: new Map(world.uplinks),
   };

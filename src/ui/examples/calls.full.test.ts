@@ -119,8 +119,16 @@ describe('checkout', () => {
     expect(call('shop → redis').rate).toEqual(about(50));
     await run('visit stop all; kubectl rollout restart deploy/shop', 20);
     expect(ALL.map(call)).toEqual(ALL.map(() => expect.toSatisfy(({ rate, trouble }: Call) => rate === 0 && !trouble)));
-    await run(`curl -s ${url}`, 1);
-    expect(call('visitors → shop').rate).toBeGreaterThan(0);
+  });
+
+  it('counts the laptop’s requests as visitors, also through a port-forward', async () => {
+    await run('kubectl port-forward deploy/shop 8080:80 &', 2);
+    for (const address of [url, 'localhost:8080']) {
+      await run(`curl -s ${address}`, 1);
+      expect(call('visitors → shop').rate).toBeGreaterThan(0);
+      expect(call('visitors → shop').trouble).toBeUndefined();
+      await cluster.runFor(20 * SECOND);
+    }
   });
 
   it('includes other namespaces, the internet, self-calls and names that lead nowhere', async () => {
@@ -129,6 +137,7 @@ describe('checkout', () => {
     await run(`kubectl create namespace far; kubectl run probe -n far --image=busybox:1.37 -- sh -c '${loop}'`, 20);
     await run('kubectl exec deploy/redis -- redis-cli -h redis ping', 1);
     expect(names()).toEqual(expect.arrayContaining(['probe → example.com', 'probe → shop', 'redis → redis']));
+    expect(call('redis → redis').trouble).toBeUndefined();
     expect(partyOf('probe')).toMatchObject({ kind: 'workload', namespace: 'far' });
     expect(partyOf('example.com')?.kind).toBe('internet');
     expect(call('probe → nowhere').trouble?.kind).toBe('lookup');

@@ -20,7 +20,7 @@ const TITLES = {
 export function FollowButton({ kind }: Pick<Followed, 'kind'>): ReactNode {
   const run = useRun();
   const isUntouched = useIsUntouched();
-  const hasTraffic = useTrace(({ live: { model } }) => model.world.visits.size + model.world.calls.size > 0);
+  const hasTraffic = useTrace(({ live: { model } }) => model.world.visits.size + model.world.traffic.tallies.size > 0);
   const following = useView((state) => state.follow?.kind === kind);
   const isVeiled = useVeil() !== undefined;
   if (useHidesCluster()) return null;
