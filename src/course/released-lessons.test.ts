@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { MINOR_VERSIONS } from '../api/releases.ts';
 import { isVersionOf, lessonHash } from './homework/hand-in.ts';
 import { lessonTextFor } from './kubernetes-version.ts';
 import { outlineOf } from './outline.testing.ts';
@@ -40,7 +41,10 @@ it.each(readdirSync(`${import.meta.dirname}/superseded`))('both editions of %s a
     parseLesson(text).lesson?.steps.map(({ predictions }) => predictions.map(({ name }) => name));
   expect(predictionsByStep(current), 'one class may work on both').toEqual(predictionsByStep(earlier));
   expect(isVersionOf(current, lessonHash(earlier))).toBe(false);
-  expect(parseLesson(current).lesson?.replaces, 'the earlier edition keeps the hashes').toEqual([]);
+  const taken = parseLesson(current).lesson?.replaces.filter((hash) =>
+    MINOR_VERSIONS.some((version) => isVersionOf(lessonTextFor(earlier, version), hash)),
+  );
+  expect(taken, 'the earlier edition keeps its hashes').toEqual([]);
 });
 
 it('has no template whose braces Prettier has pulled apart', () => {
