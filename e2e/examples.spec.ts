@@ -195,14 +195,15 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
 
 test('DNS and NetworkPolicy: a policy is a barrier for one caller @sweep', async () => {
   const { row, step, story, terminal, picture } = await open('network-policy');
-  await expect(page.locator('[data-call="open"]')).toHaveCount(2);
+  await page.getByRole('tab', { name: 'Calls' }).click();
+  await expect(page.locator('[data-call$="→ api"][data-look="served"]')).toHaveCount(2);
   await step('Look up the name', 1);
   await expect(terminal).toContainText(/Address: 10\./);
   await step('Let only frontend in', 5);
-  await expect(row('Deployment intruder').locator('[data-call]')).toHaveText('calls api: blocked by a policy');
-  await expect(row('Deployment frontend').locator('[data-call]')).toHaveText('calls api');
-  await expect(row('Deployment api').locator('[data-anchor^="wall"]')).toBeVisible();
-  await expect(page.locator('[data-barrier]')).toHaveCount(1);
+  await expect(page.locator('[data-call="intruder → api"]')).toContainText('policy blocks');
+  await expect(page.locator('[data-call="frontend → api"]')).toHaveAttribute('data-look', 'served');
+  await page.getByRole('tab', { name: 'Apps' }).click();
+  await expect(row('Deployment api').locator('[data-wall]')).toBeVisible();
   await picture();
   await step('Stop CoreDNS', 15);
   await expect(story).toContainText('DNS is down');
@@ -230,8 +231,10 @@ test('Ingress: each site reaches its pods through one load balancer @sweep', asy
 });
 
 test('checkout: the shop calls Redis and payments, and apologizes without payments @sweep', async () => {
-  const { row, step, press, picture } = await open('checkout');
-  await expect(row('Deployment shop').locator('[data-call="open"]')).toHaveText(['calls payments', 'calls redis']);
+  const { step, press, picture } = await open('checkout');
+  await page.getByRole('tab', { name: 'Calls' }).click();
+  for (const callee of ['payments', 'redis'])
+    await expect(page.locator(`[data-call="shop → ${callee}"]`)).toBeVisible();
   await press(shopPage().getByRole('button', { name: 'Buy' }).first(), 3);
   await expect(shopPage().getByText('Basket: 1')).toBeVisible();
   // This step types two commands, one after the other.

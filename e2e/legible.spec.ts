@@ -1,5 +1,88 @@
-import { expect, test } from '@playwright/test';
+// No word is cut or covered in any example. With PICTURES=folder, each checked moment is saved as a screenshot.
+import { expect, test, type Page } from '@playwright/test';
+import { EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts';
+import { booted, closeAllPages } from './cluster-page.ts';
 import { illegibleText } from './legible.ts';
+import { passTime } from './session.ts';
+
+const PICTURES = process.env['PICTURES'];
+const MAIN_CASES = ['opening', 'rolling-update', 'checkout'];
+const VIEWS = { machines: 'Machines', apps: 'Apps', calls: 'Calls' } as const;
+const SMALL = { width: 1280, height: 720 };
+const LARGE = { width: 1920, height: 1080 };
+const SECONDS_PER_STEP = 12;
+
+// The examples share a page, because a hub whose code is already compiled boots a cluster much faster.
+let shared: Page;
+
+test.beforeAll(async ({ browser }) => {
+  shared = await browser.newPage();
+});
+test.afterAll(closeAllPages);
+
+async function open(page: Page, example: Example): Promise<void> {
+  const previous = await page.$('main');
+  await page.goto(`./#example=${example.name}&seed=1&placement=in-thread`);
+  await previous?.waitForElementState('hidden');
+  if (example === OPENING) await booted(page);
+  else await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
+  await passTime(page, 5);
+}
+
+async function showView(page: Page, name: string): Promise<void> {
+  await page.getByRole('tab', { name, exact: true }).click();
+  await expect(page.getByRole('main')).toBeVisible();
+  // A tooltip would hide what lies below it.
+  await page.mouse.move(0, 0);
+}
+
+async function check(page: Page, moment: string): Promise<string[]> {
+  // A view can take a few frames to fit itself into its pane, and a real fault outlasts them.
+  let faults = await illegibleText(page);
+  for (let tries = 0; tries < 3 && faults.length > 0; tries++) faults = await illegibleText(page);
+  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/${moment.replace(/\W+/g, '-')}.png` });
+  return faults.map((fault) => `${moment}: ${fault}`);
+}
+
+async function checkEveryView(page: Page, { name, mode }: Example, state: string): Promise<string[]> {
+  const faults: string[] = [];
+  for (const size of [LARGE, SMALL]) {
+    await page.setViewportSize(size);
+    for (const view of Object.values(VIEWS)) {
+      await showView(page, view);
+      faults.push(...(await check(page, `${name}, ${state}, ${view}, ${size.width}`)));
+    }
+  }
+  await showView(page, VIEWS[mode]);
+  return faults;
+}
+
+const inject = (page: Page, command: string): Promise<unknown> =>
+  page.evaluate((command) => window.kubarium.session()?.input({ kind: 'fault', command }), command);
+
+for (const example of [OPENING, ...EXAMPLES]) {
+  const { name, steps } = example;
+  test(`${name} is legible, healthy and broken${MAIN_CASES.includes(name) ? '' : ' @sweep'}`, async () => {
+    const page = shared;
+    await open(page, example);
+    const faults = await checkEveryView(page, example, 'healthy');
+    for (const [i] of steps.entries()) {
+      await page.getByRole('button', { name: /^Try:/ }).dispatchEvent('click');
+      // A fault needs an answer of the page before the time goes on.
+      await passTime(page, 0.3);
+      await passTime(page, SECONDS_PER_STEP);
+      faults.push(...(await check(page, `${name}, step ${i + 1}`)));
+    }
+    await inject(page, 'power-off worker-2');
+    await inject(page, 'latency 1500ms worker-1 for 10m');
+    await passTime(page, 15);
+    faults.push(...(await checkEveryView(page, example, 'broken')));
+    // By now the cluster has noticed, and the Pods show it.
+    await passTime(page, 45);
+    faults.push(...(await checkEveryView(page, example, 'NotReady')));
+    expect(faults).toEqual([]);
+  });
+}
 
 test('the check finds planted faults, and accepts what only looks like one', async ({ page }) => {
   const narrow = 'width: 70px; white-space: nowrap; overflow: hidden';

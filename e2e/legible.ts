@@ -9,6 +9,8 @@ export async function illegibleText(page: Page, root: Locator = page.locator('bo
   await page.evaluate(async () => {
     await document.fonts.ready;
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
+    await Promise.allSettled(transitions.map(({ finished }) => finished));
   });
   return root.evaluate(findFaults);
 }

@@ -16,7 +16,9 @@ async function giveaways(page: Page): Promise<string[]> {
     for (const part of copy.querySelectorAll('[aria-label="mystery"], [data-fault]')) part.remove();
     return copy.innerHTML;
   });
-  return markup.match(/.{0,40}(is cut off|partition (svc|Service)|data-fault-mark|gives up on).{0,40}/g) ?? [];
+  return (
+    markup.match(/.{0,40}(is cut off|partition (svc|Service)|data-fault(-mark|-chip|y)|gives up on).{0,40}/g) ?? []
+  );
 }
 
 test('a link hides its fault until the student answers, and so does the link that it offers', async ({ page }) => {

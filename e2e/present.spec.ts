@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { boxOf, switchOption, takeStep } from './cluster-page.ts';
-import { passTime, passTimeUntil, pauseRun } from './session.ts';
+import { passTimeUntil, pauseRun } from './session.ts';
 
 const READABLE = 20;
 
@@ -106,17 +106,4 @@ test('the canary’s failures are readable beside the browser @sweep', async ({ 
   const failed = page.locator('[data-share]').getByText(/\d+ failed/);
   await passTimeUntil(failed, 2);
   await expectReadable(...essentials(page), failed);
-});
-
-test('the arrow of a call has a gap of its own between the rows @sweep', async ({ page }) => {
-  await present(page, 'network-policy');
-  await passTime(page, 10);
-  const row = (name: string) => boxOf(page.getByRole('region', { name: `Deployment ${name}` }));
-  await expect(async () => {
-    const arrow = await boxOf(page.locator('[data-call-arrow="api"]').first());
-    const [caller, callee] = [await row('frontend'), await row('api')];
-    expect(callee.y - caller.y - caller.height).toBeGreaterThan(30);
-    expect(arrow.x).toBeGreaterThan(caller.x);
-    expect(Math.abs(arrow.y + arrow.height / 2 - (caller.y + caller.height + callee.y) / 2)).toBeLessThan(5);
-  }).toPass();
 });

@@ -88,7 +88,7 @@ export function arrange(apps: Apps, columns: readonly Column[], pane: Size, maxS
   const highest = compact ? 1 : fitting(isTight ? HEIGHTS.tightRow + 1 : HEIGHTS.row);
   const scale = Math.max(
     SCALES.least,
-    Math.min(highest, maxScale, Math.max(roomy, Math.min(SCALES.usual, scaleFor(least)))),
+    Math.min(highest, maxScale, Math.max(roomy, Math.min(SCALES.roomy, scaleFor(least)))),
   );
   // A wide label has its notes in one line.
   const spare = Math.floor(Math.max(0, Math.min(LABEL, width / scale - fixed - machines * WIDTHS.wide)));

@@ -64,19 +64,12 @@ export function applyFault(run: Run, name: string, target: Target | undefined): 
 
 /** Moves a fault to a point of the screen. The topmost target there accepts or refuses it, so it never hits what lies below. */
 export function dragTo(run: Run, name: string, x: number, y: number): Drag {
-  const verdicts = elementsAt(x, y)
+  const verdicts = document
+    .elementsFromPoint(x, y)
     .flatMap((element) => targetAt(element) ?? [])
     .map((target) => verdictOn(run, name, target));
   // A link's wide hit area can overlap a machine's card.
   return { fault: name, x, y, ...(verdicts.find(({ refused }) => refused?.kind !== 'link') ?? verdicts[0]) };
-}
-
-/** Topmost first. Arrows from one row run side by side, and there the shortest comes first, because it has no stretch of its own. */
-function elementsAt(x: number, y: number): Element[] {
-  const elements = document.elementsFromPoint(x, y);
-  if (!elements[0]?.matches('[data-call-arrow] > path')) return elements;
-  const lines = elements.filter((element) => element instanceof SVGPathElement);
-  return lines.sort((a, b) => a.getTotalLength() - b.getTotalLength());
 }
 
 /** The same for a target that the keyboard is on. */

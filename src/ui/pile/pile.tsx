@@ -9,7 +9,8 @@ import { PileMenu } from './pile-menu.tsx';
 import css from './pile.module.css';
 
 /** The distance between two dots, in em. A full jar first gets smaller dots, and then a dot stands for several requests. */
-const PITCHES = { large: 1.2, small: 0.72 };
+const PITCHES = [1.2, 0.85, 0.6];
+const LEAST_PITCH = Math.min(...PITCHES);
 const NOTHING = countText('failed', 0);
 
 interface Props {
@@ -51,14 +52,17 @@ function FilledPile({ urls, harmed }: { readonly urls: Props['urls']; readonly h
   const { width, height } = useSizeInEm(jar);
   const capacityAt = (pitch: number): number => Math.floor(width / pitch) * Math.floor(height / pitch);
   const sizes = counts.map(({ count }) => count);
-  const pitch = unitFor(sizes, capacityAt(PITCHES.large)) === 1 ? PITCHES.large : PITCHES.small;
-  const unit = capacityAt(pitch) === 0 ? undefined : unitFor(sizes, capacityAt(pitch));
+  const unit = unitFor(sizes, capacityAt(LEAST_PITCH));
+  const dots = capacityAt(LEAST_PITCH) === 0 ? [] : dotsOf(batches, unit);
+  const pitch = PITCHES.find((pitch) => dots.length <= capacityAt(pitch)) ?? LEAST_PITCH;
   const summary = counts.map(({ harm, count }) => countText(harm, count)).join(', ') || NOTHING;
   return (
     <PileMenu summary={summary} batches={batches} wasEmptied={emptied !== undefined}>
       <span className={css.jar}>
         <span ref={jar} style={Object.fromEntries([['--pitch', `${pitch}em`]])}>
-          {unit !== undefined && dotsOf(batches, unit).map((batch, i) => <Dot key={i} batch={batch} />)}
+          {dots.map((batch, i) => (
+            <Dot key={i} batch={batch} />
+          ))}
         </span>
       </span>
       <span className={css.counts}>
@@ -69,7 +73,7 @@ function FilledPile({ urls, harmed }: { readonly urls: Props['urls']; readonly h
             {countText(harm, count)}{' '}
           </b>
         ))}
-        {unit !== undefined && unit > 1 && <span>1 dot = {thousands(unit)}</span>}
+        {dots.length > 0 && unit > 1 && <span>1 dot = {thousands(unit)}</span>}
       </span>
     </PileMenu>
   );
