@@ -22,6 +22,7 @@ import { nodeOf, NODE_TYPES } from './card.tsx';
 import { FollowedRequest } from './followed-request.tsx';
 import { layoutOf, type Layout, type Shape } from './layout.ts';
 import { MachineRow } from './machine-row.tsx';
+import { orderOf } from './order.ts';
 import { pictureOf, shapeOf, type Picture } from './picture.ts';
 import { arrowText, stateOf } from './words.ts';
 
@@ -72,13 +73,15 @@ const MAX_ZOOM = { usual: 1.3, present: 1.6 };
 function useSteadyLayout(picture: Picture, size: Size): Layout {
   const isDragging = useView(({ drag, carried }) => drag !== undefined || carried !== undefined);
   const latest = JSON.stringify(shapeOf(picture));
-  const [shape, setShape] = useState(latest);
-  if (!isDragging && shape !== latest) setShape(latest);
+  const [steady, setSteady] = useState(latest);
+  if (!isDragging && steady !== latest) setSteady(latest);
+  const shape = useMemo(() => JSON.parse(steady) as Shape, [steady]);
+  const order = useMemo(() => orderOf(shape.arrows), [shape]);
   const maxZoom = useLayout() === 'present' ? MAX_ZOOM.present : MAX_ZOOM.usual;
   return useMemo(() => {
     const rem = parseFloat(getComputedStyle(document.documentElement).fontSize) / 16;
-    return layoutOf(JSON.parse(shape) as Shape, size, maxZoom * rem);
-  }, [shape, size, maxZoom]);
+    return layoutOf(shape, order, size, maxZoom * rem);
+  }, [shape, order, size, maxZoom]);
 }
 
 /** The pane scrolls, so React Flow needs no gestures, and its keys would swallow what people type elsewhere. */
@@ -98,7 +101,7 @@ function Graph({ picture, size }: { readonly picture: Picture; readonly size: Si
   // The Tab key follows the calls.
   const nodes = picture.cards
     .flatMap((card) => nodeOf(card, boxes.get(card.id)) ?? [])
-    .sort((a, b) => orderOf(a.position, layout) - orderOf(b.position, layout));
+    .sort((a, b) => readingPlace(a.position, layout) - readingPlace(b.position, layout));
   const edges = picture.arrows.flatMap((arrow) => edgeOf(arrow, routes.get(arrow.id)) ?? []);
   return (
     <div
@@ -125,7 +128,7 @@ function Graph({ picture, size }: { readonly picture: Picture; readonly size: Si
   );
 }
 
-function orderOf({ x, y }: { x: number; y: number }, { form, idleTop = Infinity, width, height }: Layout): number {
+function readingPlace({ x, y }: { x: number; y: number }, { form, idleTop = Infinity, width, height }: Layout): number {
   const isInRows = form === 'upright' || y > idleTop;
   return isInRows ? width * height + y * width + x : x * height + y;
 }

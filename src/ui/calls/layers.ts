@@ -1,17 +1,11 @@
-// Places cards in layers with dagre, and finds a way for each arrow between them.
+// Gives the ordered cards and arrows their coordinates. dagre's own would need half again as much height, and shrink the text.
 // It works from left to right. An upright graph is the same with x and y swapped.
-import { Graph, layout as runDagre, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre';
 import type { Box, Point, Size } from '../stores/map-layout.ts';
+import type { Link, Order } from './order.ts';
 import { pathsOf, type Paths, type Way } from './paths.ts';
-
-export interface Link {
-  readonly id: string;
-  readonly from: string;
-  readonly to: string;
-}
+import { extentOf, stack, type Slot } from './stack.ts';
 
 interface Member extends Size {
-  readonly id: string;
   /** Room that it needs below itself. */
   readonly annex: number;
 }
@@ -22,96 +16,99 @@ export interface Route extends Paths {
 }
 
 export interface Layers extends Size {
-  readonly count: number;
   readonly boxes: ReadonlyMap<string, Box>;
   readonly routes: ReadonlyMap<string, Route>;
+}
+
+export interface Room {
+  readonly isUpright: boolean;
+  /** Spare length for each gap between two layers. */
+  readonly spread: number;
+  /** The graph may be this high, if that straightens its arrows. */
+  readonly height: number;
 }
 
 export const MARGIN = 10;
 /** Between two cards of a layer. It has room for a fault's chip. */
 export const GAP = 28;
-const SEPARATION = 6;
 /** A label's lane has its text above the line and a chip below it. In an upright graph, both are beside the line. */
-const LANE = { width: 84, height: 42 };
-const UPRIGHT_LANE = { width: 40, height: 112 };
-const BEND = 14;
-const UPRIGHT_BEND = 24;
+const LANE = { length: 84, before: 22, after: 28, bend: 14 };
+const UPRIGHT_LANE = { length: 54, before: 10, after: 108, bend: 18 };
+/** An arrow without its label. */
+const LINE = { before: 7, after: 7 };
+/** Arrows that fan out need this much more length each, so that they stay apart. */
+const FAN = 4;
+const ROUNDS = 12;
 
-interface Options {
-  readonly isUpright: boolean;
-  /** Spare length for each gap between two layers. */
-  readonly spread: number;
-}
-
-export function layersOf(members: readonly Member[], links: readonly Link[], { isUpright, spread }: Options): Layers {
-  if (members.length === 0) return { boxes: new Map(), routes: new Map(), count: 0, width: 0, height: 0 };
+export function layersOf(
+  order: Order,
+  members: ReadonlyMap<string, Member>,
+  links: readonly Link[],
+  room: Room,
+): Layers {
+  const { isUpright, spread } = room;
   const turnSize = ({ width, height }: Size): Size =>
     isUpright ? { width: height, height: width } : { width, height };
-  const turn = ({ x, y }: Point): Point => (isUpright ? { x: y, y: x } : { x, y });
-  const lane = isUpright ? UPRIGHT_LANE : { ...LANE, width: LANE.width + spread * 0.25 };
-  const bend = isUpright ? UPRIGHT_BEND : BEND + spread * 0.375;
-  const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>();
-  graph.setGraph({ rankdir: 'LR', ranksep: bend, nodesep: SEPARATION, edgesep: 2 * SEPARATION, marginx: MARGIN });
-  const loops = new Set(links.flatMap(({ from, to }) => (from === to ? from : [])));
-  for (const member of members) {
-    const { width, height } = turnSize(member);
-    // Arrows meet a node in its middle, so an annex or a loop gets its room on both sides.
-    const room = Math.max(member.annex, loops.has(member.id) ? lane.height : 0);
-    graph.setNode(member.id, { width, height: height + 2 * room + (isUpright ? GAP / 2 : GAP) - SEPARATION });
-  }
-  // dagre would put a long arrow's label into a layer of cards. As a node, it stays in the first gap.
-  const forward = forwardLinks(members, links);
-  for (const { id, from, to } of forward.values()) {
-    graph.setNode(id, { ...lane });
-    graph.setEdge(from, id, { weight: 2 });
-    graph.setEdge(id, to, { weight: 1 });
-  }
-  runDagre(graph);
-
-  const centreOf = (id: string): Point => ({ x: graph.node(id).x ?? 0, y: graph.node(id).y ?? 0 });
-  const widths = new Map<number, number>();
-  for (const id of graph.nodes())
-    widths.set(centreOf(id).x, Math.max(graph.node(id).width, widths.get(centreOf(id).x) ?? 0));
-  const boxes = new Map(
-    members.map((member) => {
-      const { x, y } = centreOf(member.id);
-      const [width, { height }] = [widths.get(x) ?? 0, turnSize(member)];
-      return [member.id, { x: x - width / 2, y: y - height / 2, width, height }];
+  const lane = isUpright ? UPRIGHT_LANE : { ...LANE, length: LANE.length + spread / 4 };
+  const layers = order.map((ids) =>
+    ids.map((id): Slot => {
+      const member = members.get(id);
+      if (member === undefined) return { id, y: 0, ...LINE };
+      const half = turnSize(member).height / 2;
+      const loop = links.some(({ from, to }) => from === id && to === id) ? lane.before + lane.after : 0;
+      return { id, y: 0, before: half + loop, after: half + (member.annex || (isUpright ? GAP / 2 : GAP)) };
     }),
   );
-  const offset = isUpright ? 8 - lane.height / 2 : 0;
-  const ways = links.flatMap(({ id, from, to }): Way | [] => {
-    const [start, end, link] = [boxes.get(from), boxes.get(to), forward.get(id)];
-    if (start === undefined || end === undefined) return [];
-    if (link === undefined) {
-      const label = { x: start.x + start.width / 2, y: start.y - lane.height * 0.7 };
-      return { id, start, end, label, stretches: [{ ...label, length: start.width }] };
-    }
-    const label = { x: centreOf(id).x, y: centreOf(id).y + offset };
-    const crossings = (graph.edge(id, link.to).points ?? []).slice(1, -1).filter(({ x }) => widths.has(x));
-    const stretches = [label, ...crossings].map(({ x, y }) => ({ x, y, length: widths.get(x) ?? 0 }));
-    return { id, start, end, label, stretches: link.from === from ? stretches : stretches.reverse() };
+  const crossings = crossingsOf(layers, links);
+  const laneOf = ({ link, hasLabel }: Crossing): Slot => ({ id: link.id, y: 0, ...(hasLabel ? lane : LINE) });
+  const height = Math.max(
+    room.height - 2 * MARGIN,
+    ...[...layers, ...crossings.map((gap) => gap.map(laneOf))].map(extentOf),
+  );
+  align(layers, crossings.flat(), height);
+  const gaps = crossings.map((gap) => {
+    const sorted = gap.toSorted((a, b) => a.left.y + a.right.y - b.left.y - b.right.y);
+    const lanes = sorted.map(laneOf);
+    stack(
+      lanes,
+      sorted.map((crossing) => straightEnd(crossing, gap).y),
+      height,
+    );
+    return lanes;
   });
 
-  // The room that only kept a node's middle in place is cut off.
-  const spans = [
-    ...members.map(({ id, annex }) => {
-      const { y = 0, height = 0 } = boxes.get(id) ?? {};
-      return [y - (isUpright ? annex : 0), y + height + (annex || (isUpright ? 0 : GAP - MARGIN))];
-    }),
-    ...ways.flatMap(({ label, stretches }) => [
-      [label.y - offset - lane.height / 2, label.y - offset + lane.height / 2],
-      stretches.map(({ y }) => y),
-    ]),
-  ].flat();
-  const top = Math.min(...spans) - MARGIN;
-  const place = ({ x, y }: Point): Point => turn({ x, y: y - top });
-  const labelWidth = isUpright ? lane.height - 16 : lane.width + Math.min(bend, 2 * BEND);
-  const { width, height } = turnSize({ width: graph.graph().width ?? 0, height: Math.max(...spans) + MARGIN - top });
+  const boxes = new Map<string, Box>();
+  const stretches = new Map<string, Way['stretches'][number][]>(links.map(({ id }) => [id, []]));
+  let x = MARGIN;
+  for (const [i, layer] of layers.entries()) {
+    const width = Math.max(...layer.map(({ id }) => turnSize(members.get(id) ?? NOTHING).width));
+    for (const { id, y } of layer) {
+      const { height } = turnSize(members.get(id) ?? NOTHING);
+      if (members.has(id)) boxes.set(id, { x, y: y - height / 2, width, height });
+      else stretches.get(id)?.push({ x: x + width / 2, y, length: width });
+    }
+    x += width;
+    const lanes = gaps[i] ?? [];
+    const length = lane.length + 2 * (lane.bend + spread * 0.375 + FAN * Math.max(0, lanes.length - 2));
+    for (const { id, y } of lanes) stretches.get(id)?.push({ x: x + length / 2, y, length: lane.length });
+    if (lanes.length > 0) x += length;
+  }
+  const ways = links.flatMap(({ id, from, to }): Way | [] => {
+    const [start, end, own = []] = [boxes.get(from), boxes.get(to), stretches.get(id)];
+    if (start === undefined || end === undefined) return [];
+    const loop = { x: start.x + start.width / 2, y: start.y - lane.after, length: start.width };
+    const [label = loop, ...rest] = own;
+    return { id, start, end, label, stretches: start.x < end.x ? own : [label, ...rest].reverse() };
+  });
+
+  const slots = [...layers, ...gaps].flat();
+  const top = Math.min(...slots.map(({ y, before }) => y - before)) - MARGIN;
+  const bottom = Math.max(...slots.map(({ y, after }) => y + after));
+  const place = (point: Point): Point =>
+    isUpright ? { x: point.y - top, y: point.x } : { x: point.x, y: point.y - top };
+  const labelWidth = isUpright ? lane.after - 8 : lane.length + lane.bend;
   return {
-    width,
-    height: isUpright ? height + GAP - MARGIN : height,
-    count: Math.ceil(widths.size / 2),
+    ...turnSize({ width: x + (isUpright ? GAP : MARGIN), height: bottom - top }),
     boxes: new Map([...boxes].map(([id, box]) => [id, { ...place(box), ...turnSize(box) }])),
     routes: new Map(
       ways.map((way) => [way.id, { ...pathsOf(way, ways, place), label: { ...place(way.label), width: labelWidth } }]),
@@ -119,20 +116,47 @@ export function layersOf(members: readonly Member[], links: readonly Link[], { i
   };
 }
 
-/** The links without loops, and with those reversed that close a cycle. dagre might reverse only half of an arrow, between its label and a card. */
-function forwardLinks(members: readonly Member[], links: readonly Link[]): Map<string, Link> {
-  const forward = new Map<string, Link>();
-  const [seen, path] = [new Set<string>(), new Set<string>()];
-  const visit = (card: string): void => {
-    if (seen.has(card)) return;
-    seen.add(card);
-    path.add(card);
-    for (const { id, from, to } of links.filter((link) => link.from === card && link.to !== card)) {
-      forward.set(id, path.has(to) ? { id, from: to, to: from } : { id, from, to });
-      visit(to);
+const NOTHING: Size = { width: 0, height: 0 };
+
+/** An arrow in the gap between two layers. Its label is in its leftmost gap. */
+interface Crossing {
+  readonly link: Link;
+  readonly left: Slot;
+  readonly right: Slot;
+  readonly hasLabel: boolean;
+}
+
+function crossingsOf(layers: readonly (readonly Slot[])[], links: readonly Link[]): Crossing[][] {
+  return layers.slice(1).map((next, i) =>
+    links.flatMap((link) => {
+      const isOwn = ({ id }: Slot): boolean => id === link.id || id === link.from || id === link.to;
+      const [left, right] = [layers[i]?.find(isOwn), next.find(isOwn)];
+      return left && right ? { link, left, right, hasLabel: left.id !== link.id } : [];
+    }),
+  );
+}
+
+/** Moves each card and passing arrow towards the middle of its neighbours, from the last layer to the first and back. */
+function align(layers: readonly (readonly Slot[])[], crossings: readonly Crossing[], height: number): void {
+  for (const layer of layers)
+    stack(
+      layer,
+      layer.map(() => height / 2),
+      height,
+    );
+  for (let round = 0; round < ROUNDS; round++)
+    for (const layer of round % 2 === 0 ? layers : layers.toReversed()) {
+      const wanted = layer.map((slot) => {
+        const own = crossings.filter(({ left, right }) => left === slot || right === slot);
+        const sum = own.reduce((total, { left, right }) => total + (left === slot ? right : left).y, 0);
+        return own.length === 0 ? slot.y : sum / own.length;
+      });
+      stack(layer, wanted, height);
     }
-    path.delete(card);
-  };
-  for (const { id } of members.toSorted((a, b) => b.annex - a.annex)) visit(id);
-  return forward;
+}
+
+/** An arrow bends at the end where it has company, and runs straight into the other one. */
+function straightEnd({ left, right }: Crossing, gap: readonly Crossing[]): Slot {
+  const leaving = gap.filter((other) => other.left === left).length;
+  return leaving < gap.filter((other) => other.right === right).length ? left : right;
 }

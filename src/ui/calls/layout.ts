@@ -1,6 +1,7 @@
 // Fits the call graph to its pane. Lengths are pixels at zoom 1.
 import type { Size } from '../stores/map-layout.ts';
-import { GAP, layersOf, MARGIN, type Layers, type Link } from './layers.ts';
+import { GAP, layersOf, MARGIN, type Layers, type Room } from './layers.ts';
+import type { Link, Order } from './order.ts';
 
 /** All that a layout depends on. It holds no state or figures, so only a new or lost member moves the cards. */
 export interface Shape {
@@ -27,21 +28,23 @@ export interface Layout extends Layers {
 
 const VISITORS = { width: 100, height: 84 };
 /** The pile's room below the visitors, or beside them when the graph is upright. */
-const PILE = 112;
-const CARD_HEIGHT = { wide: 60, tall: 92, upright: 92 };
+const PILE = 120;
+const CARD_HEIGHT = { wide: 60, tall: 96, upright: 96 };
 const MAX_CARD_WIDTH = 300;
 const MAX_SPREAD = 150;
 const IDLE_HEADING = 20;
 /** Below this zoom, the text would be too small, so the picture scrolls instead. */
 const MIN_ZOOM = 0.8;
 const MAX_UPRIGHT_WIDTH = 440;
+const NO_LAYERS: Layers = { width: 0, height: 0, boxes: new Map(), routes: new Map() };
 
-/** Chooses the form that gives the largest text, and then spreads the layers over the pane's width. */
-export function layoutOf(shape: Shape, pane: Size, maxZoom: number): Layout {
+/** Chooses the form that gives the largest text, and then spreads the layers over the pane. */
+export function layoutOf(shape: Shape, order: Order, pane: Size, maxZoom: number): Layout {
   const fit = ({ width, height }: Size): number => Math.min(maxZoom, pane.width / width, pane.height / height);
-  const arranged = (form: Form, spread = 0) => arrange(shape, form, spread, pane.width / maxZoom);
+  const arranged = (form: Form, spread = 0, height = 0) =>
+    arrange(shape, order, form, { isUpright: form === 'upright', spread, height }, pane.width / maxZoom);
   if (pane.width < MAX_UPRIGHT_WIDTH) {
-    const upright = arranged('upright');
+    const upright = arranged('upright', 0, pane.width);
     // Scrolling down is natural on a phone, so only the width shrinks the text below its usual size.
     const zoom = Math.max(fit(upright), Math.min(1, pane.width / upright.width));
     return { ...upright, zoom: Math.max(MIN_ZOOM, zoom) };
@@ -50,8 +53,9 @@ export function layoutOf(shape: Shape, pane: Size, maxZoom: number): Layout {
   const best = fit(wide) > fit(tall) ? wide : tall;
   const zoom = Math.max(MIN_ZOOM, fit(best));
   const spare = Math.max(0, pane.width / zoom - best.width);
-  const spread = Math.min(MAX_SPREAD, Math.floor((0.9 * spare) / Math.max(1, best.count - 1)));
-  return { ...arranged(best.form, spread), zoom };
+  const spread = Math.min(MAX_SPREAD, Math.floor((0.9 * spare) / Math.max(1, order.length - 1)));
+  const idleHeight = best.height - (best.idleTop ?? best.height);
+  return { ...arranged(best.form, spread, pane.height / zoom - idleHeight), zoom };
 }
 
 /** The factors are the average widths of a letter. */
@@ -63,13 +67,16 @@ function sizeOf({ nameLength, captionLength, isVisitors }: CardShape, form: Form
 }
 
 /** The layers, and the cards without calls in rows below them. */
-function arrange({ cards, arrows }: Shape, form: Form, spread: number, minWidth: number): Omit<Layout, 'zoom'> {
-  const connected = new Set(arrows.flatMap(({ from, to }) => [from, to]));
-  const members = cards
-    .filter(({ id }) => connected.has(id))
-    .map((card) => ({ id: card.id, ...sizeOf(card, form), annex: card.isVisitors ? PILE : 0 }));
-  const layers = layersOf(members, arrows, { isUpright: form === 'upright', spread });
-  const idle = cards.filter(({ id }) => !connected.has(id));
+function arrange(
+  { cards, arrows }: Shape,
+  order: Order,
+  form: Form,
+  room: Room,
+  minWidth: number,
+): Omit<Layout, 'zoom'> {
+  const members = new Map(cards.map((card) => [card.id, { ...sizeOf(card, form), annex: card.isVisitors ? PILE : 0 }]));
+  const layers = arrows.length === 0 ? NO_LAYERS : layersOf(order, members, arrows, room);
+  const idle = cards.filter(({ id }) => !layers.boxes.has(id));
   if (idle.length === 0) return { ...layers, form, idleTop: undefined };
   const rowWidth = Math.max(layers.width, minWidth);
   const boxes = new Map(layers.boxes);

@@ -1,0 +1,27 @@
+// Sorts the cards into layers with dagre, and orders each layer so that few arrows cross. Sizes play no part in this.
+import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre';
+
+export interface Link {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+/** For each layer, the ids of its cards and of the arrows that pass between them, from top to bottom. */
+export type Order = readonly (readonly string[])[];
+
+export function orderOf(links: readonly Link[]): Order {
+  if (links.length === 0) return [];
+  const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>().setGraph({ rankdir: 'LR' });
+  for (const id of links.flatMap(({ from, to }) => [from, to])) graph.setNode(id, { width: 1, height: 1 });
+  const between = links.filter(({ from, to }) => from !== to);
+  for (const { from, to } of between) graph.setEdge(from, to, {});
+  layout(graph);
+  const cards = graph.nodes().map((id) => ({ id, x: graph.node(id).x ?? 0, y: graph.node(id).y ?? 0 }));
+  const passing = between.flatMap(({ id, from, to }) =>
+    (graph.edge(from, to).points ?? []).slice(1, -1).map((point) => ({ id, ...point })),
+  );
+  const all = [...cards, ...passing].sort((a, b) => a.y - b.y);
+  const layers = [...new Set(cards.map(({ x }) => x))].sort((a, b) => a - b);
+  return layers.map((layer) => all.flatMap(({ id, x }) => (x === layer ? id : [])));
+}
