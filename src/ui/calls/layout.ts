@@ -34,7 +34,7 @@ const MAX_CARD_WIDTH = 300;
 const MAX_SPREAD = 150;
 const IDLE_HEADING = 20;
 /** Below this zoom, the text would be too small, so the picture scrolls instead. */
-const MIN_ZOOM = 0.8;
+const MIN_ZOOM = 0.75;
 const MAX_UPRIGHT_WIDTH = 440;
 const NO_LAYERS: Layers = { width: 0, height: 0, boxes: new Map(), routes: new Map() };
 
@@ -61,8 +61,8 @@ export function layoutOf(shape: Shape, order: Order, pane: Size, maxZoom: number
 /** The factors are the average widths of a letter. */
 function sizeOf({ nameLength, captionLength, isVisitors }: CardShape, form: Form): Size {
   if (isVisitors) return VISITORS;
-  const [name, caption] = [nameLength * 8.6, captionLength * 6.3];
-  const content = form === 'wide' ? Math.max(name + 96, caption + 100) : Math.max(name, caption, 112);
+  const [name, caption] = [nameLength * 8, captionLength * 6];
+  const content = form === 'wide' ? Math.max(name + 80, caption + 84) : Math.max(name, caption, 112);
   return { width: Math.ceil(Math.min(MAX_CARD_WIDTH, content + 20)), height: CARD_HEIGHT[form] };
 }
 

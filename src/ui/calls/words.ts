@@ -1,7 +1,6 @@
 import { VISITORS, type Call, type Trouble } from '../../observe/model/call-graph.ts';
 import { span } from '../../observe/selectors/time-text.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { rateText } from '../apps/rate-slider.ts';
 import { symptomOf } from '../selectors/pod-status.ts';
 import type { Arrow, Card } from './picture.ts';
 
@@ -26,6 +25,9 @@ export function lookOf({ rate, trouble }: Call): Look {
   if (trouble !== undefined) return TROUBLES[trouble.kind].look;
   return rate === 0 ? 'idle' : 'served';
 }
+
+/** Few digits, because a measured rate wavers. */
+const rateText = (rate: number): string => String(rate < 3 ? Math.max(0.1, Number(rate.toFixed(1))) : Math.round(rate));
 
 const timeText = (time: Micros): string => (time < 1_000 ? '<1 ms' : span(time).replace('.0 ', ' '));
 
