@@ -7,12 +7,12 @@ test("the dashboard's Create opens a template in a new file, which Apply creates
   await run(cluster, "kubectl create namespace team; echo '# mine' > my-deployment.yaml");
   await page.getByRole('tab', { name: 'Dashboard' }).click();
   const dashboard = page.getByRole('region', { name: 'dashboard' });
-  await dashboard.getByLabel('namespace').selectOption('team');
+  await dashboard.getByLabel('namespace', { exact: true }).selectOption('team');
   for (const [type, name] of [
     ['deployments.apps', 'my-deployment-2'],
     ['statefulsets.apps', 'my-statefulset'],
   ] as const) {
-    await dashboard.getByLabel('kind').selectOption(type);
+    await dashboard.getByLabel('kind', { exact: true }).selectOption(type);
     await dashboard.getByRole('button', { name: 'Create' }).click();
     await expect(page.getByRole('combobox', { name: 'file' })).toHaveValue(`${name}.yaml`);
     await page.getByRole('button', { name: 'Apply' }).click();
