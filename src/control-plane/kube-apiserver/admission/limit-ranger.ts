@@ -56,7 +56,11 @@ function isHandled({ operation, kind, subresource }: AdmissionAttributes, old: K
 async function rangesIn(server: Server, namespace: string): Promise<readonly LimitRange[]> {
   const { cache } = server.storage(LIMIT_RANGE);
   if (!cache.ready) await cache.fresh(0);
-  return [...cache.range(prefixOf(LIMIT_RANGE, namespace))].map(([, object]) => object as KubeObject as LimitRange);
+  const ranges = [...cache.range(prefixOf(LIMIT_RANGE, namespace))].map(
+    ([, object]) => object as KubeObject as LimitRange,
+  );
+  // A LimitRange without limits is valid.
+  return ranges.filter(({ spec }: Partial<LimitRange>) => Array.isArray(spec?.limits));
 }
 
 function withRangeDefaults(pod: Pod, { spec }: LimitRange): Pod {

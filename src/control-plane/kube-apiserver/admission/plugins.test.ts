@@ -74,6 +74,14 @@ it("charges a quota for Pod-level requests and for a ResourceClaim's devices", a
   expect((await send('GET', quota)).status.used).toEqual({ cpu: '1', [devices]: '2' });
 });
 
+it('admits a Pod beside a LimitRange without limits', async () => {
+  const send = await setUp();
+  await send('POST', `${NAMESPACE}/limitranges`, named('empty', {}));
+  expect(await send('POST', `${NAMESPACE}/pods`, named('new', { spec: { containers: [WEB] } }))).toMatchObject({
+    kind: 'Pod',
+  });
+});
+
 it('lets a claim that a newer LimitRange forbids lose its finalizer', async () => {
   const send = await setUp();
   const path = `${NAMESPACE}/persistentvolumeclaims`;
