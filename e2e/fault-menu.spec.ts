@@ -85,7 +85,10 @@ test('a typed fault gets a chip that counts down and changes its size, but no to
     .getByRole('group', { name: /web ↔ api/ })
     .getByRole('menuitem', { name: 'Heal' })
     .click();
-  await passTimeUntil(chips().getByRole('button', { name: /^Heal: .*app in \(web, api\)/ }), 0.1);
+  await passTimeUntil(chips().getByRole('button', { name: '2 faults' }), 0.1);
+  await chips().getByRole('button', { name: '2 faults' }).click();
+  await expect(page.getByRole('group', { name: /app in \(web, api\)/ })).toBeVisible();
+  await page.keyboard.press('Escape');
 });
 
 test('on a phone, a finger holds an entry and drags it, and the toast leaves Pause free', async () => {
