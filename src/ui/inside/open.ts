@@ -49,7 +49,6 @@ export function placeOnMap(name: CutawayName): HTMLElement | SVGElement | null {
 /** Once the map is back, the keyboard continues on it, unless the user came from elsewhere or has moved on. */
 export function returnFocus(name: CutawayName): void {
   if (cutawayOf(opener) !== undefined && document.activeElement?.matches(INSIDE_TAB)) placeOnMap(name)?.focus();
-  opener = undefined;
 }
 
 /** Opens the cutaway of the focused or selected target by default. The inspector closes to make room. */

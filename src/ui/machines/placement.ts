@@ -81,7 +81,10 @@ export function usePlacement(target: Target, pointer?: Point): RefObject<HTMLEle
       const screen = { width: innerWidth, height: innerHeight };
       const { x, y } = placeNear(near, { width, height }, screen, boxes, find(`.${css.hint}, .${css.keys}`));
       style.translate = `${x}px ${y}px`;
-      hint?.toggleAttribute('data-in-the-way', boxes.some((box) => overlaps(box, hint.getBoundingClientRect())));
+      hint?.toggleAttribute(
+        'data-in-the-way',
+        boxes.some((box) => overlaps(box, hint.getBoundingClientRect())),
+      );
     };
     place();
     // Focusing a target can scroll it into view, and so can a drag near the picture's edge.

@@ -44,7 +44,9 @@ export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = t
   }
   // Only the names decide, so that no Pod moves when its status changes.
   const holdsNames = ({ width, height }: Size): boolean =>
-    pods.every(({ owner }) => (height >= 40 ? halves(owner) : [owner]).every((line) => fontFor(line, width) >= GOOD_FONT));
+    pods.every(({ owner }) =>
+      (height >= 40 ? halves(owner) : [owner]).every((line) => fontFor(line, width) >= GOOD_FONT),
+    );
   const holdsLargeSuffix = ({ width }: Size): boolean =>
     largeFont !== undefined && fontFor('x4k2p', width, true) >= largeFont;
   const tile =
