@@ -149,7 +149,7 @@ test('etcd: two members elect a leader, and one alone has no quorum @sweep', asy
   await step('Power off a second member', 15);
   await expect(story).toContainText('no quorum');
   await expect(story).toContainText('still succeeding');
-  await expect(page.locator('[data-quorum="lost"]')).toHaveText('1 of 3, needs 2');
+  await expect(page.locator('[data-quorum="lost"]')).toHaveText('No quorum: 1 of 3');
   await picture();
   await page.getByRole('tab', { name: 'Apps' }).click();
   const strip = page.getByRole('button', { name: /^Control plane/ });

@@ -365,7 +365,7 @@ test('a dragged Pod leaves its machine in place, and offers what does work', asy
 test('a preview leaves its target in view, and the fault’s chip sits on it and moves nothing', async () => {
   const worker = cluster.target('machine:worker-2');
   const preview = page.getByRole('region', { name: 'preview, not applied yet' });
-  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
   for (const size of [
     { width: 390, height: 844 },
     { width: 1280, height: 720 },
@@ -379,7 +379,8 @@ test('a preview leaves its target in view, and the fault’s chip sits on it and
   }
   const square = pod('web').locator('> path').first();
   const before = await boxOf(square);
-  await run(cluster, 'fault partition worker-2 && fault pause pod/web');
+  await run(cluster, 'fault partition worker-2');
+  await run(cluster, 'fault pause pod/web');
   const heal = worker.getByRole('button', { name: /^Heal/ });
   await expect(worker.locator('[data-fault-chip]')).toHaveText([/^Cut off/, /^web paused/]);
   expect(await boxOf(square)).toEqual(before);

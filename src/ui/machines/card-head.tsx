@@ -4,7 +4,7 @@ import type { ShownPod } from '../selectors/pod-status.ts';
 import type { CardLayout } from '../stores/card-layout.ts';
 import { AddOns } from './add-ons.tsx';
 import { troubleNote, type Note } from './card-notes.ts';
-import { fitChips, type MapChip } from './chip-places.ts';
+import { fitChips, SMALL_CHIP_TEXT, type MapChip } from './chip-places.ts';
 import { faultIconsOf, PlacedChip } from './chips.tsx';
 import type { MachineView } from './map-view.ts';
 import { boxStyle, type Marks } from './marks.ts';
@@ -26,6 +26,7 @@ interface Props extends Marks {
 
 export const MIN_TITLE_FOR_VERSION = 84;
 const MIN_TITLE_FOR_CHIPS = 24;
+const MIN_ROW_FOR_CHIP = 40;
 /** Font sizes, as in the style sheet. */
 const TEXT = { name: 14, note: 12, foldedNote: 10.5, largeChip: 16 };
 const ICON = 16;
@@ -42,14 +43,21 @@ export function CardHead({ view, card, look, chips, notesWithout, addOns, ...mar
     const notes = notesWithout([]);
     // A row has one short line, for the most important thing that it can't show.
     const news = trouble ?? notes.find(({ isBad }) => isBad) ?? notes[1] ?? notes[0];
+    const hasRoom = size === 'row' && title.height >= MIN_ROW_FOR_CHIP;
+    const fitted = fitChips(chips, hasRoom ? title.width : 0, SMALL_CHIP_TEXT).slice(0, 1);
     return (
       <div className={css.title} style={boxStyle(title)}>
         <b translate="no">
-          {faultIconsOf(view, []).slice(0, Math.max(0, (title.width - textWidth(shortName, TEXT.note)) / ICON))}
+          {faultIconsOf(view, fitted).slice(0, Math.max(0, (title.width - textWidth(shortName, TEXT.note)) / ICON))}
           {shortName}
         </b>
         {title.width >= MIN_TITLE_FOR_VERSION && <VersionTag part={view.parts['kubelet']} />}
-        {size === 'row' && news && <Notes notes={[news]} room={title.width} size={TEXT.foldedNote} />}
+        {fitted.map((chip) => (
+          <PlacedChip key={chip.id} chip={chip} size={SMALL_CHIP_TEXT} />
+        ))}
+        {size === 'row' && news && fitted.length === 0 && (
+          <Notes notes={[news]} room={title.width} size={TEXT.foldedNote} />
+        )}
       </div>
     );
   }

@@ -72,7 +72,7 @@ function Job({ program, machines, selected, quorum: { together, members, needed 
   if (program === 'etcd' && together < members && machines.some(({ isBare, isStopped }) => !isBare && !isStopped))
     return (
       <small data-quorum={together < needed ? 'lost' : 'weak'}>
-        {together} of {members}, needs {needed}
+        {together < needed ? `No quorum: ${together} of ${members}` : `${together} of ${members}, needs ${needed}`}
       </small>
     );
   const own = machines.find(({ machine }) => selected === `component:${machine.name}/${program}`);

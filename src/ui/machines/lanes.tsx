@@ -47,6 +47,8 @@ interface CardProps {
 export function CardLanes({ card, outer, size, magnified, grid, traffic }: CardProps): ReactNode {
   const { rules } = card;
   if (rules === undefined) return null;
+  // A Pod in an upper row is reached through the gap beside it.
+  const aside = grid.hasNames ? 2.5 : 1;
   const rulesRight = rules.x + rules.width;
   const toEdge = (y: number, outerY: number): string => `M${rulesRight} ${y}L${size.width} ${outerY * magnified}`;
   const laneOf = (
@@ -63,7 +65,7 @@ export function CardLanes({ card, outer, size, magnified, grid, traffic }: CardP
             x: x + width / 2 + (grid.hasNames ? shift : 0),
             up: `V${top + own}${y - top - own > 6 && grid.hasNames && receivers.includes(pod.uid) ? ARROW_UP : ''}`,
           }
-        : { x: x + width + 2.5, up: grid.hasNames ? `V${top + own / 2}h-2.5` : '' },
+        : { x: x + width + aside, up: `V${top + own / 2}h${-aside}` },
     );
     const left = Math.min(source, ...stubs.map(({ x }) => x));
     return [

@@ -64,6 +64,8 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
   };
   const fitsVersion = (card.title?.width ?? 0) >= MIN_TITLE_FOR_VERSION;
   const summary = [host, view.trouble ?? [], notesWithout([]).map(({ texts }) => texts[0])].flat().join('\n');
+  // Without a quorum no heartbeat is stored, which is no fault of the node.
+  const isMute = view.isSilent === true && view.parts['kubelet']?.connection?.state !== 'up';
   const isFailing = view.trouble !== undefined || (view.node?.isFailing === true && (isBelief || !view.isBare));
   return (
     <div
@@ -75,7 +77,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
       data-open={isOpen || undefined}
       data-believer={isBeliever || undefined}
       data-trouble={
-        isFailing || view.isSilent || view.faults.length > 0 || traffic?.failing.pods[0] !== undefined || undefined
+        isFailing || isMute || view.faults.length > 0 || traffic?.failing.pods[0] !== undefined || undefined
       }
     >
       <CardHead

@@ -25,13 +25,13 @@ const CAPTION = 16;
 const TILE_GAP = 5;
 const MIN_STACKED_TILE = 24;
 
-/** Pods stand in reading order, oldest first, however many rows they need. The last row stands on the lane. */
+/** Pods stand in reading order, oldest first, however many rows they need. */
 export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = true, largeFont?: number): PodGrid {
-  const place = (columns: number, width: number, height: number, gap: number): PodPlace[] =>
+  const place = (columns: number, width: number, height: number, gap: number, lift = 0): PodPlace[] =>
     pods.map((pod, i) => {
       const rowsBelow = Math.ceil(pods.length / columns) - 1 - Math.floor(i / columns);
       const x = area.x + (i % columns) * (width + gap);
-      const y = area.y + area.height - height - rowsBelow * (height + gap);
+      const y = area.y + area.height - lift - height - rowsBelow * (height + gap);
       return { pod, x, y, width, height, isOnLane: i + columns >= pods.length };
     });
   const tiles: (Size & { columns: number })[] = [];
@@ -54,7 +54,10 @@ export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = t
     tiles.find((size) => size.width >= 72 && size.height >= 40 && holdsNames(size)) ??
     tiles.find(holdsNames) ??
     tiles[0];
-  if (tile) return { places: place(tile.columns, tile.width, tile.height, TILE_GAP), hasNames: true };
+  if (tile) {
+    const spare = area.height + TILE_GAP - Math.ceil(pods.length / tile.columns) * (tile.height + TILE_GAP);
+    return { places: place(tile.columns, tile.width, tile.height, TILE_GAP, Math.floor(spare / 2)), hasNames: true };
+  }
   const above = area.height >= 38 ? { ...area, height: CAPTION } : undefined;
   const height = area.height - (above ? CAPTION : 0);
   const gapOf = (step: number): number => (step >= 10 ? 2 : step >= 3 ? 1 : 0);
@@ -132,7 +135,7 @@ export function podLines(
   const sizes = (texts: string[]): PodLine[] =>
     texts.map((text, i) => {
       const isMono = text === suffix;
-      const usual = i === 0 && height >= 36 ? 13 : 11;
+      const usual = i === 0 && height >= 36 && texts.length < 3 ? 13 : 11;
       const size = Math.min(isLarge ? largeFont : usual, fontFor(text, width, isMono));
       return { text, size, isMono };
     });

@@ -38,6 +38,7 @@ export const Site = memo(function Site({ view, box, role, chips: all = [], ...ma
       style={boxStyle(box)}
       title={view.machine.container}
       data-site={role}
+      data-low={box.height < 30 || undefined}
       {...machineProps(view, marks, name)}
     >
       <b translate={role === 'laptop' && !hasBrowsed ? 'no' : undefined}>

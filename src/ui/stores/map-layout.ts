@@ -199,17 +199,18 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
   const outside = isInLine ? SITE + 20 + 104 : SITE;
   const sitesLeft = width - MARGIN - outside;
   const nodes = { x: left, y: HEADING, width: sitesLeft - FAN - (isInLine ? 16 : 0) - left, height: bottom - HEADING };
-  const hasChips = height >= 360;
-  const cloud = { x: sitesLeft, y: HEADING, width: SITE, height: hasChips ? 26 : 24 };
-  const registry = { ...cloud, y: cloud.y + cloud.height + (hasChips ? 28 : 3) };
+  const isHigh = height >= 360;
+  const cloud = { x: sitesLeft, y: HEADING, width: SITE, height: isHigh ? 26 : 24 };
+  const registry = { ...cloud, y: cloud.y + cloud.height + (isHigh ? 28 : 2) };
   const used = Math.min(nodes.height, count * (maxCardHeight(count) + 10) - 10);
-  const highest = registry.y + registry.height + (hasChips ? 52 : 22);
+  const highest = registry.y + registry.height + (isHigh ? 52 : 18);
   const centre = Math.max(highest, Math.min(HEADING + used / 2, bottom - (isInLine ? 120 : 214)));
-  const entrance = { x: sitesLeft, y: centre - 20, width: SITE, height: 40 };
+  const half = isHigh ? 20 : 12;
+  const entrance = { x: sitesLeft, y: centre - half, width: SITE, height: 2 * half };
   const internet = isInLine
     ? { x: sitesLeft + SITE + 20, y: centre - 42, width: 104, height: 84 }
-    : { x: sitesLeft, y: centre + (hasChips ? 34 : 28), width: SITE, height: hasChips ? 72 : 64 };
-  const pileTop = internet.y + internet.height + 6;
+    : { x: sitesLeft, y: centre + half + (isHigh ? 14 : 7), width: SITE, height: isHigh ? 72 : 64 };
+  const pileTop = internet.y + internet.height + (isHigh ? 6 : 3);
   const exit = (box: Box, y = centreOf(box).y): Path => [
     { x: box.x, y },
     { x: sitesLeft, y },
@@ -220,7 +221,7 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
     nodes,
     entrance,
     pile: { ...internet, y: pileTop, height: Math.min(bottom - pileTop, 170) },
-    sitesWithChips: hasChips ? ['cloud', 'registry'] : [],
+    sitesWithChips: isHigh ? ['cloud', 'registry'] : [],
     sites: { laptop, door, balancer, internet, cloud, registry },
     pending: { x: middle, y: pendingTop, width: balancer.width, height: bottom - pendingTop },
     toBus: [{ x: middle, y: bus }],
