@@ -195,7 +195,6 @@ test('StatefulSet: a pod on a lost node waits for a person, and its disk follows
 
 test('DNS and NetworkPolicy: a policy is a barrier for one caller @sweep', async () => {
   const { row, step, story, terminal, picture } = await open('network-policy');
-  await page.getByRole('tab', { name: 'Calls' }).click();
   await expect(page.locator('[data-call$="→ api"][data-look="served"]')).toHaveCount(2);
   await step('Look up the name', 1);
   await expect(terminal).toContainText(/Address: 10\./);
@@ -212,6 +211,9 @@ test('DNS and NetworkPolicy: a policy is a barrier for one caller @sweep', async
 test('Ingress: each site reaches its pods through one load balancer @sweep', async () => {
   const { row, card, step, picture } = await open('ingress');
   await expect(shopPage().getByRole('heading')).toHaveText('The Shop 1.0');
+  await expect(page.locator('[data-call^="sites → "][data-look="served"]')).toHaveCount(2);
+  await page.getByRole('tab', { name: 'Apps' }).click();
+  await passTime(page, 2);
   await expect(card('balancer')).toContainText('203.0.113.');
   await expect(card('ingress')).toContainText('shop.example → shop blog.example → blog');
   const landed = await page
@@ -232,7 +234,6 @@ test('Ingress: each site reaches its pods through one load balancer @sweep', asy
 
 test('checkout: the shop calls Redis and payments, and apologizes without payments @sweep', async () => {
   const { step, press, picture } = await open('checkout');
-  await page.getByRole('tab', { name: 'Calls' }).click();
   for (const callee of ['payments', 'redis'])
     await expect(page.locator(`[data-call="shop → ${callee}"]`)).toBeVisible();
   await press(shopPage().getByRole('button', { name: 'Buy' }).first(), 3);
@@ -243,6 +244,16 @@ test('checkout: the shop calls Redis and payments, and apologizes without paymen
   await picture();
   await step('Start it', 20);
   await expect(shopPage().getByText('Payment approved by payments-')).toBeVisible();
+});
+
+test('Online Boutique: every service gets traffic, and visitors don’t notice that the ads have stopped @sweep', async () => {
+  const { step, picture } = await open('boutique');
+  const served = page.locator('[data-call][data-look="served"]');
+  await expect(served).toHaveCount(15);
+  await step('Stop the ads', 10);
+  await expect(page.locator('[data-call="frontend → adservice"]')).toContainText('no endpoints');
+  await expect(served).toHaveCount(14);
+  await picture();
 });
 
 test('autoscaling: a rush of visitors adds pods, and they go again @sweep', async () => {

@@ -17,6 +17,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await page.goto('./#example=canary&controlPlanes=1&placement=in-thread');
   const steps = page.getByRole('region', { name: 'example' });
   await expect(steps).toHaveAttribute('aria-busy', 'false');
+  await page.getByRole('tab', { name: 'Apps' }).click();
   const card = (kind: string) => page.locator(`[data-card="${kind}"]`);
   const share = (name: string) => page.locator(`[data-share="${name}"]`);
   await passTime(page, 30);
@@ -71,10 +72,11 @@ test('a learner plays the lesson on a canary release @sweep', async ({ page }) =
     await page.evaluate(() => window.kubarium.session()?.setSpeed(10));
     await lesson.waitFor('reveal');
     await picture(page, `lesson-${step}-after`);
-    await expect(page.locator('[data-card="route"]')).toBeInViewport({ ratio: 0.95 });
-    await expect(page.getByRole('region', { name: 'Deployment shop-v2' })).toBeInViewport({ ratio: 0.95 });
+    await expect(page.locator('[data-card="public"]')).toBeInViewport({ ratio: 0.95 });
+    await expect(page.locator('[data-card="shop-v2"]')).toBeInViewport({ ratio: 0.95 });
     if (step < 4) await lesson.press('Next');
   }
-  await expect(page.locator('[data-share="shop-v1"]')).toContainText('0 % got 0 of');
+  await passTimeUntil(page.locator('[data-call="public → shop-v1"][data-look="idle"]'));
+  await expect(page.locator('[data-call="public → shop-v2"]')).toHaveAttribute('data-look', 'served');
   expect(lesson.problems).toEqual([]);
 });

@@ -99,6 +99,7 @@ test('a rollout and a fault are readable from the back row, also beside the brow
 
 test('the canary’s failures are readable beside the browser @sweep', async ({ page }) => {
   await present(page, 'canary');
+  await page.getByRole('tab', { name: 'Apps' }).click();
   await showBrowser(page, true);
   await takeStep(page, /Break/);
   await passTimeUntil(page.getByRole('main').getByText(/Container\s*Creating/), 0.1);

@@ -22,6 +22,8 @@ export interface Party {
   readonly kind: 'visitors' | 'ingress' | 'gateway' | 'workload' | 'service' | 'internet';
   readonly name: string;
   readonly namespace?: string;
+  /** A caller uses the name of a Service that doesn't exist. */
+  readonly isMissing?: true;
 }
 
 /** The traffic from one party to another. Its figures describe the last few seconds. */

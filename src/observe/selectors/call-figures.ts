@@ -28,7 +28,8 @@ export function figuresOf(
 ): Pick<Call, 'rate' | 'latency' | 'trouble'> {
   const allStarts = waiting.reduce((seconds, { began }) => withStart(seconds, began), starts);
   const since = Math.min(now - WINDOW, results.at(-1)?.at ?? 0);
-  const rate = rateOf(allStarts, now);
+  const exact = rateOf(allStarts, now);
+  const rate = exact === 0 ? 0 : Math.max(0.1, Math.round(exact * 10) / 10);
   const recent = rate === 0 ? [] : results.filter(({ at }) => at >= since);
   const latency = latencyOf(recent);
   const stuck = waitingOf(waiting, results, now);
@@ -42,22 +43,26 @@ const sum = <T>(items: readonly T[], of: (item: T) => number): number =>
 const countOf = (items: readonly { readonly count: number }[]): number => sum(items, ({ count }) => count);
 
 function rateOf(starts: readonly Starts[], now: Micros): number {
-  const last = starts.at(-1)?.at;
-  if (last === undefined) return 0;
+  const newest = starts.at(-1);
+  if (newest === undefined) return 0;
+  // More requests may begin in the present second.
+  const whole = starts.length > 2 && newest.at >= now - (now % SECOND) ? starts.slice(0, -1) : starts;
+  const last = whole.at(-1)?.at ?? 0;
   // The oldest of these seconds only marks where the span begins, which makes the rate of regular traffic exact.
   const measure = (window: Micros): { readonly count: number; readonly span: Micros } => {
-    const inside = starts.findIndex(({ at }) => at >= last - window);
-    const seconds = starts.slice(Math.max(0, Math.min(inside, starts.length - 2)));
+    const inside = whole.findIndex(({ at }) => at >= last - window);
+    const seconds = whole.slice(Math.max(0, Math.min(inside, whole.length - 2)));
     return { count: countOf(seconds.slice(1)), span: last - (seconds[0]?.at ?? last) };
   };
   const [long, short] = [measure(WINDOW), measure(SHORT_WINDOW)];
-  const isAlone = long.span === 0 || long.span > WINDOW + SHORT_WINDOW;
-  if (isAlone) return now - last > 2 * SHORT_WINDOW ? 0 : ((starts.at(-1)?.count ?? 0) * SECOND) / SHORT_WINDOW;
+  const silence = now - newest.at;
+  const isAlone = long.span === 0 || Math.max(long.span, newest.at - last) > WINDOW + SHORT_WINDOW;
+  if (isAlone) return silence > 2 * SHORT_WINDOW ? 0 : (newest.count * SECOND) / SHORT_WINDOW;
   const expected = (long.count * short.span) / long.span;
   const hasChanged = Math.abs(short.count - expected) > 2.5 * Math.sqrt(expected) + 1;
   const { count, span } = hasChanged ? short : long;
   const gap = Math.max(span, SECOND / 2) / count;
-  return now - last > Math.min(Math.max(MIN_SILENCE, SILENT_GAPS * gap), gap + 2 * SHORT_WINDOW) ? 0 : SECOND / gap;
+  return silence > Math.min(Math.max(MIN_SILENCE, SILENT_GAPS * gap), gap + 2 * SHORT_WINDOW) ? 0 : SECOND / gap;
 }
 
 /** The median of the last five seconds that had responses. */

@@ -4,7 +4,7 @@ import { INTERNET, VISITORS, type Call, type CallGraph, type Party } from '../mo
 import { requestId, wayOfRequest } from '../model/fold-calls.ts';
 import { callId, type Tally } from '../model/traffic.ts';
 import type { World } from '../model/world.ts';
-import { partsOfKey, PREFIX } from '../store/stored.ts';
+import { nameIn, partsOfKey, PREFIX } from '../store/stored.ts';
 import { figuresOf, type Waiting } from './call-figures.ts';
 import { GATEWAYS } from './gateways.ts';
 
@@ -20,10 +20,15 @@ export function callGraphOf(world: World): CallGraph {
     const call: Call = { id, from, to, ...(service !== undefined && { service }), ...figures };
     return isCurrent(world, tally, from, call) && isCurrent(world, tally, to, call) ? call : [];
   });
-  // A Service only stands in for its workload until that has been called.
-  const served = new Set(all.flatMap(({ from, to, service = '' }) => (to === service ? [] : callId(from, service))));
-  const calls = all.filter(({ id, rate, to, service }) => to !== service || rate > 0 || !served.has(id));
-  return { parties: [...new Set(calls.flatMap(({ from, to }) => [from, to]))].map(partyOf), calls };
+  const calls = all.filter((call) => call.to !== call.service || !isReplaced(world, call, all));
+  return { parties: [...new Set(calls.flatMap(({ from, to }) => [from, to]))].map((id) => partyOf(world, id)), calls };
+}
+
+/** A Service stands in for its workload until that has been called. A missing one may be just one of the names that a client tries. */
+function isReplaced({ objects }: World, { from, to, rate }: Call, calls: readonly Call[]): boolean {
+  const others = calls.filter((other) => other.from === from && other.to !== other.service);
+  if (objects.has(to)) return rate === 0 && others.some(({ service }) => service === to);
+  return others.some((other) => other.rate > 0 && nameIn(other.service ?? '') === nameIn(to));
 }
 
 /** Also adds an empty tally for each call whose first request is still waiting. */
@@ -63,11 +68,11 @@ function isCurrent({ objects, now }: World, tally: Tally, party: string, { rate,
   return stored.createdAt <= (tally.results.at(-1)?.at ?? now);
 }
 
-function partyOf(id: string): Party {
+function partyOf({ objects }: World, id: string): Party {
   if (id === VISITORS) return { id, kind: 'visitors', name: 'Visitors' };
   if (id.startsWith(INTERNET)) return { id, kind: 'internet', name: id.slice(INTERNET.length) };
   const { name, namespace = '' } = partsOfKey(id);
-  return { id, kind: kindOf(id), name, namespace };
+  return { id, kind: kindOf(id), name, namespace, ...(!objects.has(id) && { isMissing: true }) };
 }
 
 function kindOf(key: string): Party['kind'] {

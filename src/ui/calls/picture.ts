@@ -15,6 +15,7 @@ export interface Card {
   /** The id of its party. */
   readonly id: string;
   readonly kind: Party['kind'];
+  readonly isMissing?: boolean;
   /** With its namespace, if the picture has several. */
   readonly name: string;
   /** The name of its Service, or else its kind. */
@@ -64,7 +65,7 @@ export function pictureOf(
   const unplaced = new Set(marks.map(({ id }) => id));
   const claim = (faults: readonly { id: string }[]): string[] =>
     faults.flatMap(({ id }) => (unplaced.delete(id) ? id : []));
-  const cards = parties.map(({ id, kind, name, namespace }): Card => {
+  const cards = parties.map(({ id, kind, name, namespace, isMissing = false }): Card => {
     const { row, pods = [] } = workloads.get(id) ?? {};
     const service = serviceOf(id, row, calls, apps);
     const hasObject = kind !== 'visitors' && kind !== 'internet';
@@ -74,7 +75,7 @@ export function pictureOf(
       ...marksOnPods(marks, uidsOf(pods)),
     ];
     return {
-      ...{ id, kind, service, row, pods, faults: claim(own) },
+      ...{ id, kind, isMissing, service, row, pods, faults: claim(own) },
       name: hasNamespaces && namespace !== undefined ? `${name}.${namespace}` : name,
       caption: service === undefined ? captionOf(kind, row) : `Service ${service.name}`,
       target: hasObject ? { kind: 'object', key: id } : undefined,

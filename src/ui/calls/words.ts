@@ -37,6 +37,7 @@ function troubleText({ kind, status, noEndpoints, after = 0 }: Trouble, hidesCau
   if (kind === 'status') return isLate ? `${status} after ${timeText(after)}` : `error ${status}`;
   if (kind === 'slow' && isLate) return `takes ${timeText(after)}`;
   if (noEndpoints && !hidesCause) return 'no endpoints';
+  if (hidesCause && kind === 'lookup') return 'fails';
   return TROUBLES[hidesCause && kind === 'blocked' ? 'timeout' : kind].text;
 }
 
@@ -76,7 +77,8 @@ export interface State {
 const FAILING = new Set(['crash', 'pull']);
 
 /** What matters most about a card's Pods. The Ready count can be out of date, so an unreachable Pod comes before it. */
-export function stateOf({ kind, row, pods }: Card, hidesCause: boolean): State {
+export function stateOf({ kind, row, pods, isMissing }: Card, hidesCause: boolean): State {
+  if (isMissing) return { text: hidesCause ? '' : 'not found', isBad: true };
   if (kind === 'service') return { text: 'no Pods', isBad: true };
   if (row === undefined) return { text: '', isBad: false };
   const failing = pods.find(({ shape }) => FAILING.has(shape));

@@ -79,7 +79,8 @@ describe('checkout', () => {
     expect(troubled()).toEqual([]);
     expect(call('shop → redis')).toMatchObject({ rate: about(2), service: '/registry/services/specs/default/redis' });
     expect(call('shop → redis').latency).toBeLessThan(5_000);
-    expect(await watch('shop → payments', 20, ({ rate }) => rate.toFixed(1))).toEqual(['1.0']);
+    expect(await watch('shop → payments', 20, ({ rate }) => rate)).toEqual([1]);
+    expect(await watch('visitors → shop', 10, ({ rate }) => rate)).toEqual([2]);
   });
 
   it.each(['latency 3s', 'partition'])('times out under %s, which visitors get as a late 503', async (fault) => {
@@ -132,7 +133,7 @@ describe('checkout', () => {
   });
 
   it('includes other namespaces, the internet, self-calls and names that lead nowhere', async () => {
-    const urls = 'example.com shop.default nowhere';
+    const urls = 'example.com shop shop.default nowhere';
     const loop = `while true; do for u in ${urls}; do wget -q -T 1 -O /dev/null http://$u; done; sleep 1; done`;
     await run(`kubectl create namespace far; kubectl run probe -n far --image=busybox:1.37 -- sh -c '${loop}'`, 20);
     await run('kubectl exec deploy/redis -- redis-cli -h redis ping', 1);
@@ -140,6 +141,9 @@ describe('checkout', () => {
     expect(call('redis → redis').trouble).toBeUndefined();
     expect(partyOf('probe')).toMatchObject({ kind: 'workload', namespace: 'far' });
     expect(partyOf('example.com')?.kind).toBe('internet');
+    expect(callGraphOf(model.world).parties.flatMap(({ name, isMissing }) => (isMissing ? name : []))).toEqual([
+      'nowhere',
+    ]);
     expect(call('probe → nowhere').trouble?.kind).toBe('lookup');
     await run('kubectl delete namespace far; kubectl delete deploy/redis');
     expect(names()).toEqual(['shop → payments', 'visitors → shop']);

@@ -307,7 +307,7 @@ export const EXAMPLES: readonly Example[] = [
     pods: 12,
     visits: {
       key: `${PREFIX.services}default/frontend`,
-      every: 2_000,
+      every: 1_000,
       paths: ['', 'product/OLJCESPC7Z', 'cart', 'cart/checkout'],
     },
     steps: [
