@@ -10,7 +10,6 @@ const SHORT_WINDOW: Micros = 4 * SECOND;
 /** The traffic has stopped after this many of its usual gaps, and no sooner than `MIN_SILENCE`. */
 const SILENT_GAPS = 4;
 const MIN_SILENCE: Micros = 3 * SECOND;
-/** Trouble is over once the good requests since its last one would be this unlikely otherwise. */
 const UNLIKELY = 0.02;
 
 /** A request that has not ended. */
@@ -96,6 +95,13 @@ function troubleOf(results: readonly Results[], since: Micros): Trouble | undefi
   );
 }
 
+/** Whether so many good requests in a row would be unlikely if this share still went wrong. */
+function isOver(share: number, good: number): boolean {
+  let chance = 1;
+  for (let i = 0; i < good && chance >= UNLIKELY; i++) chance *= 1 - share;
+  return chance < UNLIKELY;
+}
+
 /** Trouble whose last request ended before `since` is over. */
 function ongoing(
   results: readonly Results[],
@@ -112,7 +118,7 @@ function ongoing(
   const good = countOf(seconds.filter(({ at }) => at > last.at));
   // One or two failures in a row don't yet show a total outage, which the first good requests would end.
   const doubt = failed > 2 ? 0.5 : 2;
-  if ((1 - failed / (during + doubt)) ** good < UNLIKELY) return undefined;
+  if (isOver(failed / (during + doubt), good)) return undefined;
   const counts = bad
     .filter(({ at }) => at > last.at - SHORT_WINDOW)
     .flatMap(({ troubles }) => troubles)
@@ -142,7 +148,7 @@ function waitingOf(waiting: readonly Waiting[], results: readonly Results[], now
   const later = responsesAfter(newest.began + SLOW_AFTER + SECOND);
   const meanwhile = responsesAfter(began + SLOW_AFTER) - later;
   // After a fault is healed, a few old requests may wait for a long time while the new ones succeed.
-  if ((1 - stuck.length / (stuck.length + meanwhile + 2)) ** later < UNLIKELY) return undefined;
+  if (isOver(stuck.length / (stuck.length + meanwhile + 2), later)) return undefined;
   const share = stuck.length / (stuck.length + meanwhile + later);
   return { ...(newest.failure ?? { kind: 'waiting', after: now - began }), share, request: newest.request };
 }
