@@ -11,6 +11,7 @@ function shapeOf(pairs, idle = []) {
     nameLength: id.length,
     captionLength: id.length + 8,
     isVisitors: id === 'visitors',
+    hasPods: id !== 'a',
   }));
   return { cards, arrows };
 }

@@ -14,6 +14,7 @@ interface CardShape {
   readonly nameLength: number;
   readonly captionLength: number;
   readonly isVisitors: boolean;
+  readonly hasPods: boolean;
 }
 
 /** Wide cards have two lines and tall ones four. An upright graph has tall cards, and runs from top to bottom. */
@@ -59,9 +60,10 @@ export function layoutOf(shape: Shape, order: Order, pane: Size, maxZoom: number
 }
 
 /** The factors are the average widths of a letter. */
-function sizeOf({ nameLength, captionLength, isVisitors }: CardShape, form: Form): Size {
+function sizeOf({ nameLength, captionLength, isVisitors, hasPods }: CardShape, form: Form): Size {
   if (isVisitors) return VISITORS;
   const [name, caption] = [nameLength * 8, captionLength * 6];
+  if (!hasPods) return { width: Math.min(MAX_CARD_WIDTH, Math.max(name, caption) + 30), height: CARD_HEIGHT.wide };
   const content = form === 'wide' ? Math.max(name + 80, caption + 84) : Math.max(name, caption, 112);
   return { width: Math.ceil(Math.min(MAX_CARD_WIDTH, content + 20)), height: CARD_HEIGHT[form] };
 }

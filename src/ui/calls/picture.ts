@@ -15,8 +15,8 @@ export interface Card {
   /** The id of its party. */
   readonly id: string;
   readonly kind: Party['kind'];
-  readonly isMissing?: boolean;
-  /** With its namespace, if the picture has several. */
+  readonly isMissing: boolean;
+  /** With its namespace as in DNS, if the picture has several and it isn't `default`. */
   readonly name: string;
   /** The name of its Service, or else its kind. */
   readonly caption: string;
@@ -31,6 +31,8 @@ export interface Card {
 export interface Arrow extends Call {
   readonly caller: string;
   readonly callee: string;
+  /** Its share of the requests that a proxy or a Service divides between several workloads. */
+  readonly split: number | undefined;
   /** What a fault that is dropped on it hits. No fault applies to a single call to the internet. */
   readonly target: Target | undefined;
   readonly faults: readonly string[];
@@ -60,12 +62,12 @@ export function pictureOf(
     ...graph.parties.filter(({ id }) => ends.has(id)),
     ...[...workloads.values()].filter(({ id }) => !ends.has(id)),
   ];
-  const hasNamespaces = new Set(parties.flatMap(({ namespace }) => namespace ?? [])).size > 1;
+  const namespaces = new Set(parties.flatMap(({ namespace }) => namespace ?? []));
   // Several cards or arrows can suffer from one fault, but only the first gets its chip.
   const unplaced = new Set(marks.map(({ id }) => id));
   const claim = (faults: readonly { id: string }[]): string[] =>
     faults.flatMap(({ id }) => (unplaced.delete(id) ? id : []));
-  const cards = parties.map(({ id, kind, name, namespace, isMissing = false }): Card => {
+  const cards = parties.map(({ id, kind, name, namespace = 'default', isMissing = false }): Card => {
     const { row, pods = [] } = workloads.get(id) ?? {};
     const service = serviceOf(id, row, calls, apps);
     const hasObject = kind !== 'visitors' && kind !== 'internet';
@@ -76,7 +78,7 @@ export function pictureOf(
     ];
     return {
       ...{ id, kind, isMissing, service, row, pods, faults: claim(own) },
-      name: hasNamespaces && namespace !== undefined ? `${name}.${namespace}` : name,
+      name: namespaces.size > 1 && namespace !== 'default' ? `${name}.${namespace}` : name,
       caption: service === undefined ? captionOf(kind, row) : `Service ${service.name}`,
       target: hasObject ? { kind: 'object', key: id } : undefined,
     };
@@ -87,18 +89,19 @@ export function pictureOf(
     if (from === undefined || to === undefined) return [];
     const hop = { to: call.service ?? call.to, callers: uidsOf(from.pods), callees: uidsOf(to.pods) };
     const faults = claim(marksOnCall(marks, hop));
-    return { ...call, caller: from.name, callee: to.name, target: targetOf(hop.to, from, to), faults };
+    return { ...call, caller: from.name, callee: to.name, split: splitOf(call, from, calls), target: targetOf(hop.to, from, to), faults };
   });
   return { cards, arrows };
 }
 
 export function shapeOf({ cards, arrows }: Picture): Shape {
   return {
-    cards: cards.map(({ id, kind, name, caption }) => ({
+    cards: cards.map(({ id, kind, name, caption, row }) => ({
       id,
       nameLength: name.length,
       captionLength: caption.length,
       isVisitors: kind === 'visitors',
+      hasPods: row !== undefined,
     })),
     arrows: arrows.map(({ id, from, to }) => ({ id, from, to })),
   };
@@ -120,6 +123,14 @@ function serviceOf(id: string, row: Row | undefined, calls: readonly Call[], app
   if (row === undefined) return undefined;
   const called = apps.services.find(({ key }) => calls.some(({ to, service }) => to === id && service === key));
   return called ?? apps.services.find(({ next }) => row.key !== undefined && next.includes(row.id));
+}
+
+function splitOf(call: Call, caller: Card, calls: readonly Call[]): number | undefined {
+  const isProxy = caller.kind === 'ingress' || caller.kind === 'gateway';
+  const sharesService = ({ service }: Call): boolean => service !== undefined && service === call.service;
+  const rivals = calls.filter((other) => other.from === call.from && (isProxy || sharesService(other)));
+  const total = rivals.reduce((sum, { rate }) => sum + rate, 0);
+  return call.rate > 0 && total > call.rate ? call.rate / total : undefined;
 }
 
 function captionOf(kind: Party['kind'], row: Row | undefined): string {

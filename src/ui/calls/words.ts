@@ -41,22 +41,24 @@ function troubleText({ kind, status, noEndpoints, after = 0 }: Trouble, hidesCau
   return TROUBLES[hidesCause && kind === 'blocked' ? 'timeout' : kind].text;
 }
 
-const shareText = ({ share }: Trouble): string | undefined =>
-  share >= NEARLY_ALL ? undefined : `${Math.max(1, Math.round(share * 100))}%`;
+const percent = (share: number): string => `${Math.max(1, Math.round(share * 100))}%`;
+const shareText = ({ share }: Trouble): string | false => share < NEARLY_ALL && percent(share);
 
 const joined = (parts: readonly (string | false | undefined)[], separator: string): string =>
   parts.filter(Boolean).join(separator);
 
 /** The texts above and below the line. A fault's chip takes the place below it. */
-export function labelOf({ from, rate, latency, trouble, faults }: Arrow, hidesCause: boolean) {
+export function labelOf({ from, rate, latency, trouble, split, faults }: Arrow, hidesCause: boolean) {
   const perSecond = rate > 0 && `${rateText(rate)}/s`;
-  if (trouble === undefined)
-    return { above: perSecond ? joined([perSecond, latency !== undefined && timeText(latency)], ' · ') : 'idle' };
+  const hasChip = faults.length > 0;
+  if (trouble === undefined) {
+    const above = perSecond ? joined([perSecond, latency !== undefined && timeText(latency)], ' · ') : 'idle';
+    return { above, below: !hasChip && split !== undefined && `${percent(split)} of traffic` };
+  }
   const what = troubleText(trouble, hidesCause);
   // The visitors' card has their share. This one would differ from it, because it includes the laptop's requests.
-  const share = from !== VISITORS && shareText(trouble);
-  if (faults.length > 0) return { above: joined([share, what], ': ') };
-  return { above: what, below: joined([share, perSecond], ' of ') };
+  const share = from === VISITORS ? shareText(trouble) && 'some' : shareText(trouble);
+  return hasChip ? { above: joined([share, what], ': ') } : { above: what, below: joined([share, perSecond], ' of ') };
 }
 
 /** `shop calls payments: 6 per second, 9 ms` */
