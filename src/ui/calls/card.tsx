@@ -49,7 +49,14 @@ function CardBox({ card }: { readonly card: Card }): ReactNode {
   const byState = groupBy(pods, ({ shape, colour }) => `${shape} ${colour}`);
   const groups = pods.length > MAX_MARKS ? [...byState.values()] : pods.map((pod): [AppPod] => [pod]);
   return (
-    <div className={css.card} data-card={name} data-kind={card.kind} data-plain={card.row === undefined || undefined} data-bad={state.isBad || undefined} {...drop}>
+    <div
+      className={css.card}
+      data-card={name}
+      data-kind={card.kind}
+      data-plain={card.row === undefined || undefined}
+      data-bad={state.isBad || undefined}
+      {...drop}
+    >
       <button {...choose} {...drop} className={css.name} aria-label={[name, state.text].filter(Boolean).join(', ')}>
         <b translate="no">{name}</b>
       </button>

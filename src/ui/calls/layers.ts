@@ -2,7 +2,7 @@
 // It works from left to right. An upright graph is the same with x and y swapped.
 import type { Box, Point, Size } from '../stores/map-layout.ts';
 import type { Link, Order } from './order.ts';
-import { pathsOf, type Paths, type Way } from './paths.ts';
+import { pathsOf, type Paths, type Stretch, type Way } from './paths.ts';
 import { extentOf, stack, type Slot } from './stack.ts';
 
 interface Member extends Size {
@@ -32,8 +32,10 @@ export const MARGIN = 10;
 /** Between two cards of a layer. It has room for a fault's chip. */
 export const GAP = 28;
 /** A label's lane has its text above the line and a chip below it. In an upright graph, both are beside the line. */
-const LANE = { length: 84, before: 22, after: 28, bend: 14 };
+const LANE = { length: 108, before: 22, after: 28, bend: 14 };
 const UPRIGHT_LANE = { length: 54, before: 10, after: 108, bend: 18 };
+/** The visitors' arrows carry no chips, so their lanes can be shorter by this much. */
+const CHIP_EXCESS = 30;
 /** An arrow without its label. */
 const LINE = { before: 7, after: 7 };
 /** Arrows that fan out need this much more length each, so that they stay apart. */
@@ -78,7 +80,7 @@ export function layersOf(
   });
 
   const boxes = new Map<string, Box>();
-  const stretches = new Map<string, Way['stretches'][number][]>(links.map(({ id }) => [id, []]));
+  const stretches = new Map<string, Stretch[]>(links.map(({ id }) => [id, []]));
   let x = MARGIN;
   for (const [i, layer] of layers.entries()) {
     const width = Math.max(...layer.map(({ id }) => turnSize(members.get(id) ?? NOTHING).width));
@@ -89,8 +91,10 @@ export function layersOf(
     }
     x += width;
     const lanes = gaps[i] ?? [];
-    const length = lane.length + 2 * (lane.bend + spread * 0.375 + FAN * Math.max(0, lanes.length - 2));
-    for (const { id, y } of lanes) stretches.get(id)?.push({ x: x + length / 2, y, length: lane.length });
+    const hasChips = isUpright || layer.some(({ id }) => !members.get(id)?.annex);
+    const straight = lane.length - (hasChips ? 0 : CHIP_EXCESS);
+    const length = straight + 2 * (lane.bend + spread * 0.375 + FAN * Math.max(0, lanes.length - 2));
+    for (const { id, y } of lanes) stretches.get(id)?.push({ x: x + length / 2, y, length: straight });
     if (lanes.length > 0) x += length;
   }
   const ways = links.flatMap(({ id, from, to }): Way | [] => {
@@ -106,12 +110,15 @@ export function layersOf(
   const bottom = Math.max(...slots.map(({ y, after }) => y + after));
   const place = (point: Point): Point =>
     isUpright ? { x: point.y - top, y: point.x } : { x: point.x, y: point.y - top };
-  const labelWidth = isUpright ? lane.after - 8 : lane.length + lane.bend;
+  const widthOf = ({ label }: Way): number => (isUpright ? lane.after - 8 : label.length + lane.bend);
   return {
     ...turnSize({ width: x + (isUpright ? GAP : MARGIN), height: bottom - top }),
     boxes: new Map([...boxes].map(([id, box]) => [id, { ...place(box), ...turnSize(box) }])),
     routes: new Map(
-      ways.map((way) => [way.id, { ...pathsOf(way, ways, place), label: { ...place(way.label), width: labelWidth } }]),
+      ways.map((way) => [
+        way.id,
+        { ...pathsOf(way, ways, place), label: { ...place(way.label), width: widthOf(way) } },
+      ]),
     ),
   };
 }

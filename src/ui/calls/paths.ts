@@ -16,9 +16,12 @@ export interface Way {
   readonly id: string;
   readonly start: Box;
   readonly end: Box;
-  readonly label: Point;
-  readonly stretches: readonly (Point & { readonly length: number })[];
+  readonly label: Stretch;
+  readonly stretches: readonly Stretch[];
 }
+
+/** The middle and the length of a straight piece. */
+export type Stretch = Point & { readonly length: number };
 
 /** `place` gives a point's position in the picture. */
 export function pathsOf(way: Way, all: readonly Way[], place: (point: Point) => Point): Paths {

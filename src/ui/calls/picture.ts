@@ -89,7 +89,14 @@ export function pictureOf(
     if (from === undefined || to === undefined) return [];
     const hop = { to: call.service ?? call.to, callers: uidsOf(from.pods), callees: uidsOf(to.pods) };
     const faults = claim(marksOnCall(marks, hop));
-    return { ...call, caller: from.name, callee: to.name, split: splitOf(call, from, calls), target: targetOf(hop.to, from, to), faults };
+    return {
+      ...call,
+      caller: from.name,
+      callee: to.name,
+      split: splitOf(call, from, calls),
+      target: targetOf(hop.to, from, to),
+      faults,
+    };
   });
   return { cards, arrows };
 }
