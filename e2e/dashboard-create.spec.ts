@@ -15,7 +15,7 @@ test("the dashboard's Create opens a template in a new file, which Apply creates
     await dashboard.getByLabel('kind', { exact: true }).selectOption(type);
     await dashboard.getByRole('button', { name: 'Create' }).click();
     await expect(page.getByRole('combobox', { name: 'file' })).toHaveValue(`${name}.yaml`);
-    await page.getByRole('button', { name: 'Apply' }).click();
+    await page.getByRole('button', { name: 'Apply', exact: true }).click();
     await expect(async () => {
       await passTime(page, 1);
       expect(await dashboard.getByRole('row', { name }).count()).toBe(1);
