@@ -5,7 +5,7 @@ import { layoutOf, type Shape } from './layout.ts';
 import { orderOf } from './order.ts';
 
 function shapeOf(pairs: string[], idle: string[] = []): Shape {
-  const arrows = [...new Set(pairs)].map((id) => ({ id, from: id.split('>')[0]!, to: id.split('>')[1]! }));
+  const arrows = [...new Set(pairs)].map((id) => ({ id, from: id.split('>')[0] ?? '', to: id.split('>')[1] ?? '' }));
   const ids = new Set([...arrows.flatMap(({ from, to }) => [from, to]), ...idle]);
   const cards = [...ids].map((id) => ({
     id,
@@ -21,21 +21,23 @@ const lay = (shape: Shape, width: number, height: number, maxZoom = 1.3) =>
   layoutOf(shape, orderOf(shape.arrows), { width, height }, maxZoom);
 const overlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-const numbersOf = (path: string) => path.match(/-?\d+/g)!.map(Number);
+const numbersOf = (path: string) => (path.match(/-?\d+/g) ?? []).map(Number);
 const grown = ({ x, y, width, height }: Box) => ({ x: x - 1, y: y - 1, width: width + 2, height: height + 2 });
 const pointAt = ([x = 0, y = 0]: number[]) => ({ x, y, width: 0, height: 0 });
+
+const get = <T>(map: ReadonlyMap<string, T>, id: string): T => map.get(id) ?? expect.unreachable(id);
 
 const CHECKOUT = ['visitors>shop', 'shop>payments', 'shop>redis'];
 
 describe('the layout of calls', () => {
   it('runs from the visitors to the databases, with workloads without calls below', () => {
     const { boxes, zoom, idleTop } = lay(shapeOf(CHECKOUT, ['report']), 900, 500);
-    const xOf = (id: string) => boxes.get(id)!.x;
+    const xOf = (id: string) => get(boxes, id).x;
     expect(xOf('visitors')).toBeLessThan(xOf('shop'));
     expect(xOf('shop')).toBeLessThan(xOf('redis'));
     expect(xOf('payments')).toBe(xOf('redis'));
-    expect(boxes.get('report')!.y).toBeGreaterThan(idleTop!);
-    expect(boxes.get('redis')!.y).toBeLessThan(idleTop!);
+    expect(get(boxes, 'report').y).toBeGreaterThan(idleTop ?? NaN);
+    expect(get(boxes, 'redis').y).toBeLessThan(idleTop ?? NaN);
     expect(zoom).toBeGreaterThan(1);
   });
 
@@ -47,7 +49,7 @@ describe('the layout of calls', () => {
 
   it('runs downwards on a phone', () => {
     const { boxes, width, zoom } = lay(shapeOf(CHECKOUT), 390, 500);
-    expect(boxes.get('shop')!.y).toBeGreaterThan(boxes.get('visitors')!.y);
+    expect(get(boxes, 'shop').y).toBeGreaterThan(get(boxes, 'visitors').y);
     expect(width * zoom).toBeLessThanOrEqual(390);
   });
 
@@ -58,13 +60,13 @@ describe('the layout of calls', () => {
       const shape = shapeOf(pairs, ['idle', 'job']);
       const layout = lay(shape, width, 500);
       const labels = shape.arrows.map(({ id, from, to }) => {
-        const { line, head, label } = layout.routes.get(id)!;
-        expect(overlap(pointAt(numbersOf(line)), grown(layout.boxes.get(from)!))).toBe(true);
-        expect(overlap(pointAt(numbersOf(head)), grown(layout.boxes.get(to)!))).toBe(true);
+        const { line, head, label } = get(layout.routes, id);
+        expect(overlap(pointAt(numbersOf(line)), grown(get(layout.boxes, from)))).toBe(true);
+        expect(overlap(pointAt(numbersOf(head)), grown(get(layout.boxes, to)))).toBe(true);
         const left = layout.form === 'upright' ? label.x + 8 : label.x - label.width / 2;
         return { x: left, y: label.y - 20, width: label.width, height: 44 };
       });
-      const all = [...shape.cards.map(({ id }) => layout.boxes.get(id)!), ...labels];
+      const all = [...shape.cards.map(({ id }) => get(layout.boxes, id)), ...labels];
       for (const [i, box] of all.entries()) {
         expect(all.slice(0, i).filter((other) => overlap(box, other))).toEqual([]);
         expect(
