@@ -4,8 +4,8 @@ import { encodeBase64 } from '../../lib/base64.ts';
 /** Pixels of the picture for each pixel of the page, so that it stays sharp on a projector. */
 const SCALE = 2;
 const XHTML = 'http://www.w3.org/1999/xhtml';
-/** An image shows the first frame of each animation. */
-const STILL = '*, ::before, ::after { animation: none !important; transition: none !important }';
+/** An image shows the first frame of each animation, and nobody can scroll it. */
+const STILL = '*, ::before, ::after { animation: none !important; transition: none !important; scrollbar-width: none }';
 
 export async function pictureOf(element: HTMLElement): Promise<Blob> {
   const { width, height } = element.getBoundingClientRect();
