@@ -31,7 +31,7 @@ export function CallsView({ tools }: { readonly tools?: ReactNode }): ReactNode 
   const pane = useRef<HTMLElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
   const run = useRun();
-  const apps = useApps(false);
+  const apps = useApps();
   const picture = usePicture(apps);
   const size = usePaneSize(scroller);
   useAimKeys(pane);

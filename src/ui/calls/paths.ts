@@ -53,12 +53,15 @@ function portOf(way: Way, end: 'start' | 'end', all: readonly Way[]): Point {
     const isRight = one.start === one.end ? at === 'start' : x > box.x;
     return { way: one, at, y, isRight };
   };
-  const { isRight } = approachOf(way, end);
+  const { isRight, y } = approachOf(way, end);
   const side = all
     .flatMap((one) => (['start', 'end'] as const).flatMap((at) => (one[at] === box ? approachOf(one, at) : [])))
     .filter((approach) => approach.isRight === isRight)
     .sort((a, b) => a.y - b.y);
   const place = side.findIndex((approach) => approach.way === way && approach.at === end) - (side.length - 1) / 2;
   const distance = Math.min(PORT_DISTANCE, (box.height - 8) / side.length);
-  return { x: isRight ? box.x + box.width : box.x, y: box.y + box.height / 2 + place * distance };
+  const middle = box.y + box.height / 2;
+  // A lone arrow that nearly meets the middle runs straight on, instead of with a small kink.
+  const isStraight = side.length === 1 && Math.abs(y - middle) < PORT_DISTANCE;
+  return { x: isRight ? box.x + box.width : box.x, y: isStraight ? y : middle + place * distance };
 }
