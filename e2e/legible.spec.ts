@@ -73,7 +73,8 @@ for (const example of [OPENING, ...EXAMPLES]) {
       await passTime(page, SECONDS_PER_STEP);
       faults.push(...(await check(page, `${name}, step ${i + 1}`)));
     }
-    await inject(page, 'power-off worker-2');
+    const hasLostMachine = (await page.locator('[data-look=off]').count()) > 0;
+    if (!hasLostMachine) await inject(page, 'power-off worker-2');
     await inject(page, 'latency 1500ms worker-1 for 10m');
     await passTime(page, 15);
     faults.push(...(await checkEveryView(page, example, 'broken')));

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 /**
  * The visible text that a reader can't read in full, one line for each fault: `clipped`, `ellipsis`, `cut` (our own "…" in a word), `split`
  * (a line break in a word), `covered` (by a box), `overlaps` (other text) and `crossed` (by an SVG line).
- * Terminals, editors, scrolled-away content and whatever lies behind a menu or a dialog don't count.
+ * Terminals, editors, scrolled-away content and whatever lies behind a menu, a dialog or a toast don't count.
  */
 export async function illegibleText(page: Page, root: Locator = page.locator('body')): Promise<string[]> {
   await page.evaluate(async () => {
@@ -25,7 +25,8 @@ function findFaults(root: Element): string[] {
     readonly ink: DOMRect;
   }
   const IGNORED = '.xterm, .monaco-editor, script, style, textarea, option';
-  const OVERLAYS = 'dialog, [role=dialog], [role=menu], [role=listbox], [role=tooltip], :popover-open';
+  const ROLES = ['dialog', 'menu', 'listbox', 'tooltip', 'status', 'alert'];
+  const OVERLAYS = ['dialog', ':popover-open', ...ROLES.map((role) => `[role=${role}]`)].join();
   /** A generated suffix is how people tell Pods and Jobs apart. */
   const SUFFIX = /(?<=^|[-/(])…([b-df-hj-np-tv-xz0-9]{5}|\d{4})(?![\p{L}\d])/gu;
   /** "Loading the editor…" */

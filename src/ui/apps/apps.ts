@@ -5,7 +5,6 @@ import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { API_MARKS, REAL_MARKS } from '../../observe/selectors/pod-marks.ts';
 import type { Believer } from '../../observe/selectors/beliefs.ts';
-import { PREFIX } from '../../observe/store/stored.ts';
 import { appPodsOf } from './app-pods.ts';
 import { silentMachines } from './columns.ts';
 import { withCustomResources } from './custom-rows.ts';
@@ -16,9 +15,6 @@ import { notesOf, releaseNotes } from './notes.ts';
 import { believedObjects, storedObjects, type Objects } from './objects.ts';
 import { rowsOf } from './rows.ts';
 import { serviceCards } from './services.ts';
-
-const DNS_SERVICE = `${PREFIX.services}kube-system/kube-dns`;
-export const DNS_DEPLOYMENT = `${PREFIX.deployments}kube-system/coredns`;
 
 export interface Apps extends Entrances {
   readonly objects: Objects;
@@ -31,8 +27,6 @@ export interface AppsChoice {
   /** The user's choice for each namespace. Without one, the view hides the cluster's own namespaces. */
   readonly namespaces: Readonly<Record<string, boolean>>;
   readonly believer: Believer | undefined;
-  /** CoreDNS and its Service appear even though their namespace is hidden. */
-  readonly showsDns?: boolean;
 }
 
 export function showsNamespace(chosen: AppsChoice['namespaces'], namespace: string): boolean {
@@ -41,29 +35,24 @@ export function showsNamespace(chosen: AppsChoice['namespaces'], namespace: stri
 
 /** The applications of a cluster, as they are or as one component believes them to be. */
 export function appsOf(world: World, history: History, machines: readonly MachineInfo[], choice: AppsChoice): Apps {
-  const { believer, showsDns = false } = choice;
+  const { believer } = choice;
   const isShown = (namespace: string): boolean => showsNamespace(choice.namespaces, namespace);
-  const mayShow = (namespace: string): boolean => isShown(namespace) || (showsDns && namespace === 'kube-system');
   const objects = believer === undefined ? storedObjects(world) : believedObjects(world, history, believer);
   const all = believer === undefined ? podsOf(world) : podsIn(world, objects);
   const leases = heldLeases(world);
   const shown = appPodsOf(
-    all.filter(({ namespace, owner }) => isShown(namespace) || (mayShow(namespace) && owner === 'coredns')),
+    all.filter(({ namespace }) => isShown(namespace)),
     believer === undefined
       ? { world, objects, words: REAL_MARKS, silent: silentMachines(world, machines) }
       : { world, objects, words: API_MARKS, silent: new Set() },
   );
   const pods = withLeaders(shown, leases);
-  const workloads = rowsOf(world, objects, pods, mayShow)
-    .filter(({ namespace, key }) => isShown(namespace) || key === DNS_DEPLOYMENT)
-    .map((row) => ({
-      ...row,
-      notes: [...releaseNotes(world, row), ...leaseNotes(podsOfRow(row), leases), ...notesOf(world, row, objects)],
-    }));
+  const workloads = rowsOf(world, objects, pods, isShown).map((row) => ({
+    ...row,
+    notes: [...releaseNotes(world, row), ...leaseNotes(podsOfRow(row), leases), ...notesOf(world, row, objects)],
+  }));
   const rows = withCustomResources(world, objects, workloads, isShown);
-  const services = serviceCards(objects, rows, mayShow).filter(
-    ({ namespace, key }) => isShown(namespace) || key === DNS_SERVICE,
-  );
+  const services = serviceCards(objects, rows, isShown);
   return { objects, rows, pods, services, ...entrancesOf({ world, objects, machines, isShown }, services) };
 }
 

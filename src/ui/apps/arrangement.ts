@@ -48,11 +48,19 @@ const LOW_PANE = 20;
 /** A narrower pane stacks the cards and rows. */
 export const MIN_GRID_WIDTH = 40;
 
-const widthOf = (lane: Lane): number => Math.max(...lane.map((kind) => CARDS[kind]));
+/** A Service's card grows with the longest name, so that no name is split. */
+const SERVICE_NAME = { letter: 0.54, around: 3.1, widest: 18 };
+
+function laneWidth({ services }: Apps, lane: Lane): number {
+  const letters = lane.includes('service') ? Math.max(0, ...services.map(({ name }) => name.length)) : 0;
+  const { letter, around, widest } = SERVICE_NAME;
+  return Math.max(Math.min(widest, letters * letter + around), ...lane.map((kind) => CARDS[kind]));
+}
 
 /** `pane`: in em at scale 1. `maxScale`: a larger one has made the picture too high. */
 export function arrange(apps: Apps, columns: readonly Column[], pane: Size, maxScale = Infinity): Arrangement {
   const { width, height } = pane;
+  const widthOf = (lane: Lane): number => laneWidth(apps, lane);
   const isLow = height < LOW_PANE;
   const rows = Math.max(1, apps.rows.length);
   const head = isLow ? HEIGHTS.lowHead : HEIGHTS.head;

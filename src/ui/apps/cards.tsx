@@ -138,4 +138,4 @@ function ObjectCard({ card, invites, isLarge }: CardProps): ReactNode {
 }
 
 /** Nearly every chart selects Pods by labels with this prefix, which would fill the card. The tooltip has the full names. */
-const shortLabels = (text: string): string => text.replaceAll('app.kubernetes.io/', '…/').replaceAll(',…', ', …');
+const shortLabels = (text: string): string => text.replaceAll('app.kubernetes.io/', '…/').replaceAll(',', ', ');

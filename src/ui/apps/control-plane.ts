@@ -1,12 +1,13 @@
 import { etcdLeader, activeHost, processOf } from '../../observe/model/leaders.ts';
-import { readAs } from '../../observe/store/stored.ts';
+import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
 import { reachOf } from '../../observe/diagnosis/reach.ts';
 import { partState, type PartName } from '../../observe/selectors/installed-parts.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
-import { DNS_DEPLOYMENT } from './apps.ts';
+
+const DNS_DEPLOYMENT = `${PREFIX.deployments}kube-system/coredns`;
 
 /** One part of the control plane in a few words. */
 export interface Part {

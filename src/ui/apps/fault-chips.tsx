@@ -8,6 +8,7 @@ import type { Apps } from './apps.ts';
 import { boxAround, freeSpot, grown, type Wish } from './free-space.ts';
 import css from './links.module.css';
 import type { Ruler } from './measure.ts';
+import type { Card } from './model.ts';
 import type { Box } from './paths.ts';
 
 interface Props {
@@ -18,6 +19,8 @@ interface Props {
 
 /** In pixels. */
 const CLEARANCE = 1;
+/** A chip may lie on the border and padding of another card. */
+const CARD_PADDING = 4;
 
 /** One chip for each fault, on its victim. A chip that finds no room stays out of view, so the status line lists its fault. */
 export function FaultChips({ apps, ruler, lines }: Props): ReactNode {
@@ -26,16 +29,18 @@ export function FaultChips({ apps, ruler, lines }: Props): ReactNode {
   const victims = useShownFaults().flatMap((fault) => {
     const mark = marks.find(({ id }) => id === fault.id);
     const wish = mark === undefined ? onMachine(fault, ruler) : onApplication(mark, apps, ruler);
-    return wish === undefined ? [] : { id: fault.id, wish };
+    return wish === undefined ? [] : { id: fault.id, wish, own: mark && serviceOf(mark, apps)?.id };
   });
   useLayoutEffect(() => {
     if (victims.length === 0) return;
     const obstacles = [...ruler.contents(), ...lines];
-    for (const [i, { wish }] of victims.entries()) {
+    for (const [i, { wish, own }] of victims.entries()) {
       const chip = layer.current?.children[i];
       if (!(chip instanceof HTMLElement)) continue;
       const size = { width: chip.offsetWidth + 2 * CLEARANCE, height: chip.offsetHeight + 2 * CLEARANCE };
-      const spot = freeSpot(size, wish(size), ruler.bounds, obstacles);
+      const cards = apps.cards.flatMap(({ id }) => (id === own ? [] : (ruler.anchor(id) ?? [])));
+      const taken = [...obstacles, ...cards.map((card) => grown(card, -CARD_PADDING))];
+      const spot = freeSpot(size, wish(size), ruler.bounds, taken);
       chip.toggleAttribute('data-placed', spot !== undefined);
       if (spot === undefined) continue;
       const box = boxAround(spot, size);
@@ -70,21 +75,31 @@ function onMachine({ scope, targets }: FaultState, ruler: Ruler): Place | undefi
   };
 }
 
+const isVictim = (mark: FaultMark, key: string | undefined): boolean => marksOnObject([mark], key).length > 0;
+
+const serviceOf = (mark: FaultMark, { services }: Apps): Card | undefined =>
+  services.find(({ key }) => isVictim(mark, key));
+
 /** A fault on a call has its victim in the Calls view. */
-function onApplication(mark: FaultMark, { services, rows, pods }: Apps, ruler: Ruler): Place | undefined {
-  const isTarget = ({ key }: { readonly key: string | undefined }): boolean => marksOnObject([mark], key).length > 0;
-  const card = ruler.anchor(services.find(isTarget)?.id ?? '');
-  if (card !== undefined) return (chip) => beside(card, chip, 0);
-  const row = ruler.anchor(rows.find(isTarget)?.id ?? '');
+function onApplication(mark: FaultMark, apps: Apps, ruler: Ruler): Place | undefined {
+  const card = ruler.anchor(serviceOf(mark, apps)?.id ?? '');
+  if (card !== undefined) return (chip) => onCard(card, chip);
+  const row = ruler.anchor(apps.rows.find(({ key }) => isVictim(mark, key))?.id ?? '');
   if (row !== undefined) return (chip) => onRow(row, chip, ruler);
-  const pod = ruler.pod(pods.find(({ uid }) => marksOnPods([mark], [uid]).length > 0)?.uid ?? '');
-  return pod && ((chip) => beside(pod, chip, chip.width / 2 + ruler.em / 2));
+  const pod = ruler.pod(apps.pods.find(({ uid }) => marksOnPods([mark], [uid]).length > 0)?.uid ?? '');
+  return pod && ((chip) => besidePod(pod, chip, ruler.em));
 }
 
-function beside(victim: Box, { height }: Size, reach: number): Wish {
+/** In the card if it has room, or else on its upper or lower edge. */
+function onCard(card: Box, { width, height }: Size): Wish {
+  const x = Math.max(centreOf(card), card.right - width / 2 - CARD_PADDING);
+  return { zone: grown(card, 0, height * 0.7), near: [x, (card.top + card.bottom) / 2] };
+}
+
+function besidePod(pod: Box, { width, height }: Size, em: number): Wish {
+  const zone = grown(pod, (width + em) / 2, height * 0.7);
   // Its state stands below a Pod, so the chip may have to skip a line.
-  const zone = grown(victim, reach, height * 0.7);
-  return { zone: { ...zone, bottom: zone.bottom + height }, near: [centreOf(victim), victim.top] };
+  return { zone: { ...zone, bottom: zone.bottom + height }, near: [centreOf(pod), pod.top] };
 }
 
 /** Left of the machines' columns, where it can't be mislines for a fault of a Pod. */

@@ -29,8 +29,8 @@ export function arrangeLarge(scene: Scene, pane: Size, maxScale: number): Arrang
   const fixedWith = (lanes: readonly Lane[]): number => lanes.length * WIDTHS.lane + WIDTHS.label + noNode;
   const scaleWith = (lanes: readonly Lane[]): number => pane.width / (fixedWith(lanes) + machines * WIDTHS.machine);
   const choices = laneChoices(apps);
-  // A second lane spares the height that many cards need. A few cards leave its width to the Pods.
-  const wanted = apps.cards.length > 3 ? choices : choices.slice(-1);
+  // A second lane spares the height that many cards or a low pane need. Otherwise, the cards leave its width to the Pods.
+  const wanted = apps.cards.length > 3 || pane.height < HEIGHT ? choices : choices.slice(-1);
   const lanes = wanted.find((lanes) => scaleWith(lanes) >= SCALES.readable) ?? choices.at(-1) ?? [];
   const highest = Math.min(SCALES.most, Math.max(SCALES.readable, pane.height / HEIGHT));
   const scale = Math.floor(Math.min(scaleWith(lanes), highest, maxScale) / SHRINK + 0.001) * SHRINK;

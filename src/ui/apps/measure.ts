@@ -1,4 +1,3 @@
-import { grown } from './free-space.ts';
 import type { Box } from './paths.ts';
 
 /** Finds the parts of the picture in pixels from the grid's corner. It remembers them, so it serves one layout. */
@@ -11,12 +10,9 @@ export interface Ruler {
   readonly machine: (host: string) => Box | undefined;
   /** The mark that shows or counts a pod. */
   readonly pod: (uid: string) => Box | undefined;
-  /** Everything that a chip must not cover, as it is now. */
+  /** The texts, Pods and controls, as it is now. */
   readonly contents: () => Box[];
 }
-
-/** A chip may lie on a card's border and padding, by this many pixels. */
-const CARD_PADDING = 4;
 
 export function createRuler(grid: Element): Ruler {
   const known = new Map<string, Box | undefined>();
@@ -39,12 +35,7 @@ export function createRuler(grid: Element): Ruler {
     anchor: (id) => find(`[data-anchor="${CSS.escape(id)}"]`),
     machine: (host) => find(`[data-target="machine:${CSS.escape(host)}"]`),
     pod: (uid) => find(`[data-pods~="${CSS.escape(uid)}"]`),
-    contents: () =>
-      [
-        ...textBoxes(grid),
-        ...all('[data-pods], [data-solid], [role=img]'),
-        ...all('[data-card]').map((card) => grown(card, -CARD_PADDING)),
-      ].map(inGrid),
+    contents: () => [...textBoxes(grid), ...all('[data-pods], [data-solid], [role=img]')].map(inGrid),
   };
 }
 

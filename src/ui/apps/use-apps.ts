@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { NEW_FOR } from './app-pods.ts';
 import { appsOf, type Apps } from './apps.ts';
 import { heldLeases } from './leases.ts';
@@ -12,10 +12,7 @@ import { useTick, useWorld } from '../session/use-world.ts';
 const SHOWN = Object.values(PREFIX).filter((prefix) => prefix !== PREFIX.leases && prefix !== PREFIX.events);
 
 /** The applications at the displayed moment. The object stays the same while the cluster rests. */
-export function useApps(hasFailedLookup = false): Apps {
-  // Once DNS has been the trouble, it stays in view, so that its recovery shows too.
-  const [showsDns, setShowsDns] = useState(false);
-  if (hasFailedLookup && !showsDns) setShowsDns(true);
+export function useApps(): Apps {
   const world = useWorld('objects', 'pods', 'machines', 'traffic');
   const history = useTrace((state) => state.model.history);
   const machines = useRunState((state) => state.machines);
@@ -29,14 +26,13 @@ export function useApps(hasFailedLookup = false): Apps {
   const young = pods.length - pods.findLastIndex(({ createdAt }) => world.now - createdAt >= NEW_FOR);
   const holders = JSON.stringify(heldLeases(world));
   return useMemo(
-    () => appsOf(world, history, machines, { namespaces, believer, showsDns }),
+    () => appsOf(world, history, machines, { namespaces, believer }),
     // eslint-disable-next-line react-hooks/exhaustive-deps -- the world is one mutable object: the other values tell that it changed
     [
       world,
       machines,
       namespaces,
       believer,
-      showsDns,
       faults,
       changed,
       power,

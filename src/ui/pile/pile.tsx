@@ -73,7 +73,7 @@ function FilledPile({ urls, harmed }: { readonly urls: Props['urls']; readonly h
             {countText(harm, count)}{' '}
           </b>
         ))}
-        {dots.length > 0 && unit > 1 && <span>1 dot = {thousands(unit)}</span>}
+        {unit > 1 && <span>1 dot = {thousands(unit)}</span>}
       </span>
     </PileMenu>
   );
