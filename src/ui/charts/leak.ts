@@ -1,20 +1,20 @@
 import { sortBy } from '../../lib/order.ts';
 import type { Chart } from '../../explain/charts/sheet.ts';
-import { faultOnPod } from '../../observe/diagnosis/fault-victims.ts';
 import type { Observed } from '../../observe/model/writes.ts';
 import { applicationOf } from '../../observe/series/levels.ts';
-import { readAs } from '../../observe/store/stored.ts';
-
-const LEAK = 'memory-leak';
+import { directoryOf } from '../../observe/selectors/directory.ts';
+import { objectOf } from '../../observe/store/stored.ts';
+import { includesPod } from '../../sim/faults/pod-target.ts';
 
 /** The applications that have or had a memory leak, the newest leak first. */
-export function leakingApplications(run: Observed): string[] {
-  if (!run.history.faults.items.some(({ fault }) => fault === LEAK)) return [];
-  const victims = [...run.world.pods.values()].flatMap((stored) => {
-    const leak = faultOnPod(run, LEAK, readAs('pods', stored), 0, Infinity);
-    return leak === undefined ? [] : { at: leak.at, application: applicationOf(run.world, stored) };
+export function leakingApplications({ world, history }: Observed): string[] {
+  return history.faults.items.toReversed().flatMap(({ fault, scope }) => {
+    if (fault !== 'memory-leak' || scope === undefined) return [];
+    const directory = directoryOf(world);
+    return [...world.pods.values()]
+      .filter((pod) => includesPod(directory, scope.target, directory.pod(objectOf(pod).metadata?.uid)))
+      .map((pod) => applicationOf(world, pod));
   });
-  return sortBy(victims, ({ at }) => -at).map(({ application }) => application);
 }
 
 const TELLING = ['memory', 'visits', 'restarts'];
