@@ -206,10 +206,13 @@ test('the map makes room for the inspector once a double click is ruled out, and
 
 test('a rollout shows two colours and its trouble in words, and the next selection keeps nothing of it', async () => {
   await run(cluster, 'kubectl scale deployment/shop --replicas=24');
+  // Only narrower cards draw twelve Pods as squares under their workload's name.
+  await page.setViewportSize({ width: 1024, height: 600 });
   await map()
     .getByRole('button', { name: /^shop ×/ })
     .first()
     .click();
+  await page.setViewportSize({ width: 1280, height: 720 });
   await expect(title()).toHaveText('shop');
   await run(
     cluster,
