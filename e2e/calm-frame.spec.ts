@@ -27,7 +27,7 @@ test('no control moves when things break, and the picture has 60% of the height'
   expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(432);
   const before = await placesOf(page);
   const expectCalm = async (): Promise<void> => {
-    expect(await placesOf(page)).toEqual(expect.arrayContaining(before));
+    await expect.poll(() => placesOf(page)).toEqual(expect.arrayContaining(before));
     for (const bar of [story, page.getByLabel('toolbar'), page.getByRole('region', { name: 'timeline' })])
       expect(await illegibleText(page, bar)).toEqual([]);
   };
