@@ -46,7 +46,7 @@ test('dragging alone slows one call, cuts another and powers off a machine', asy
     await expect(arrow(page, 'shop → redis')).toHaveAttribute('data-look', 'served');
     await drag('partition', 'Cut network', label(page, 'shop → redis'));
     await passTimeUntil(arrow(page, 'shop → redis').and(page.locator('[data-look=silent]')), 2);
-    await drag('power-off', 'Power off', cluster.target('machine:worker-2'));
+    await drag('power-off', 'Power off', main.getByRole('button', { name: 'worker-2', exact: true }));
     await passTimeUntil(main.getByText(/\d of 3 down/));
 
     const { inputs } = await recordingOf(page);

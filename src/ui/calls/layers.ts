@@ -107,7 +107,7 @@ export function layersOf(
 
   const slots = [...layers, ...gaps].flat();
   const top = Math.min(...slots.map(({ y, before }) => y - before)) - MARGIN;
-  const bottom = Math.max(...slots.map(({ y, after }) => y + after));
+  const bottom = Math.max(...slots.map(({ y, after }) => y + after)) + (isUpright ? MARGIN : 0);
   const place = (point: Point): Point =>
     isUpright ? { x: point.y - top, y: point.x } : { x: point.x, y: point.y - top };
   const widthOf = ({ label }: Way): number => (isUpright ? lane.after - 8 : label.length + lane.bend);

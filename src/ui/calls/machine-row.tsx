@@ -35,29 +35,37 @@ export function MachineRow({ apps, children }: { readonly apps: Apps; readonly c
   return (
     <div className={css.machines} role="group" aria-label="machines">
       {columns.map((column) => (
-        <div key={column.id} className={css.machine} data-named={isNamed || undefined}>
-          <Machine column={column} tag={tagOf(machines, column.id)} isNamed={isNamed} />
-          <div className={css.chips}>
-            {isNamed &&
-              faults
-                .filter((fault) => hostOfChip(fault) === column.id)
-                .slice(0, 1)
-                .map(({ id }) => <FaultChip key={id} id={id} />)}
-          </div>
-        </div>
+        <Machine
+          key={column.id}
+          column={column}
+          tag={tagOf(machines, column.id)}
+          isNamed={isNamed}
+          fault={faults.find((fault) => hostOfChip(fault) === column.id)?.id}
+        />
       ))}
       <div className={css.tools}>{children}</div>
     </div>
   );
 }
 
-function Machine({ column, tag, isNamed }: { column: Column; tag: string; isNamed: boolean }): ReactNode {
+interface Props {
+  readonly column: Column;
+  readonly tag: string;
+  readonly isNamed: boolean;
+  readonly fault: string | undefined;
+}
+
+function Machine({ column, tag, isNamed, fault }: Props): ReactNode {
   const { id, hosts, title, shortTitle = title, look, short } = column;
   const target = hosts.length === 1 ? ({ kind: 'machine', host: id } as const) : undefined;
   const label = look === 'plain' ? title : `${title}, ${short}`;
+  const drop = useDropTarget(target);
   return (
-    <button {...useChoose(target)} {...useDropTarget(target)} data-look={look} title={label} aria-label={label}>
-      <b translate="no">{tag}</b> {(isNamed || tag === '') && <span translate="no">{shortTitle}</span>}
-    </button>
+    <div className={css.machine} data-look={look} data-named={isNamed || undefined} {...drop}>
+      <button {...useChoose(target)} {...drop} title={label} aria-label={label}>
+        <b translate="no">{tag}</b> {(isNamed || tag === '') && <span translate="no">{shortTitle}</span>}
+      </button>
+      {isNamed && fault !== undefined && <FaultChip id={fault} />}
+    </div>
   );
 }
