@@ -241,27 +241,27 @@ function wideAreas(machines: Group, count: number, options: LayoutOptions): Area
 /** The outside, the workers and the control plane, from top to bottom. */
 function uprightAreas(machines: Group, count: number, options: LayoutOptions): Areas {
   const { width, hasPendingPods } = options;
-  const rowHeight = count <= 6 ? 116 : 40;
-  const nodes = { x: 16, y: 140, width: width - 44, height: Math.min(count * rowHeight, 960) };
+  const rowHeight = count <= 6 ? 100 : 40;
+  const nodes = { x: 16, y: 120, width: width - 44, height: Math.min(count * rowHeight, 960) };
   const pending = { ...nodes, y: nodes.y + nodes.height + 4, height: hasPendingPods ? 72 : 0 };
   const laptop = { x: 16, y: pending.y + pending.height + 24, width: SITE, height: 36 };
   const balancer = { ...laptop, x: 132 };
   const top = balancer.y + balancer.height + 10 + HEADING;
   const table = tableOf(machines, top, top + 350, options);
   const { x: middle } = centreOf(balancer);
-  const internet = { x: 106, y: 6, width: 84, height: 96 };
-  const entrance = { x: 222, y: 6, width: 120, height: 36 };
-  const cloud = { x: 200, y: 62, width: 78, height: 32 };
+  const internet = { x: 106, y: 6, width: 84, height: 72 };
+  const entrance = { x: 222, y: 6, width: 120, height: 30 };
+  const cloud = { x: 200, y: 50, width: 78, height: 28 };
   const registry = { ...cloud, x: 283 };
   const exit = (...points: Point[]): Path => [...points, { x: width - 5, y: points.at(-1)?.y ?? 0 }];
-  const below = (box: Box): Path => exit({ ...centreOf(box), y: 94 }, { ...centreOf(box), y: 100 });
+  const below = (box: Box): Path => exit({ ...centreOf(box), y: 78 }, { ...centreOf(box), y: 83 });
   const lines = { trunk: balancer.y - 12, bus: balancer.y + balancer.height + 8, right: table.x + table.width + 4 };
   return {
     height: table.y + table.height + MARGIN,
     table,
     nodes,
     entrance,
-    pile: { ...internet, x: 16 },
+    pile: { ...internet, x: 16, height: 86 },
     sitesWithChips: [],
     pending,
     sites: { laptop, balancer, door: { ...laptop, x: 248 }, internet, cloud, registry },
@@ -277,7 +277,7 @@ function uprightAreas(machines: Group, count: number, options: LayoutOptions): A
       { x: 4, y: lines.trunk },
     ],
     exits: {
-      internet: exit({ x: internet.x + internet.width, y: 52 }),
+      internet: exit({ x: internet.x + internet.width, y: 42 }),
       entrance: exit({ x: entrance.x + entrance.width, y: centreOf(entrance).y }),
       cloud: below(cloud),
       registry: below(registry),
