@@ -94,7 +94,7 @@ export function Chip({ fault, text, ref }: ChipProps): ReactNode {
       onKeyDown={keepKey}
     >
       <CommandMenu
-        label={`Change: ${fault.text}`}
+        label={fault.text.includes(text) ? `Change: ${fault.text}` : `${text}. Change: ${fault.text}`}
         className={css.size}
         note={fault.text}
         groups={[
