@@ -235,7 +235,7 @@ test('Ingress: each site reaches its pods through one load balancer @sweep', asy
 test('checkout: the shop calls Redis and payments, and apologizes without payments @sweep', async () => {
   const { step, press, picture } = await open('checkout');
   for (const callee of ['payments', 'redis'])
-    await expect(page.locator(`[data-call="shop → ${callee}"]`)).toBeVisible();
+    await expect(page.locator(`[data-call="shop → ${callee}"] > button`)).toBeVisible();
   await press(shopPage().getByRole('button', { name: 'Buy' }).first(), 3);
   await expect(shopPage().getByText('Basket: 1')).toBeVisible();
   // This step types two commands, one after the other.

@@ -40,7 +40,9 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.emulateMedia({ colorScheme: 'dark' });
   await picture(page, 'empty');
-  await card('visitors').getByRole('button').click();
+  await card('visitors')
+    .getByRole('button', { name: /^Visitors/ })
+    .click();
   await expect(
     page.getByText('Gateway public returned 503: the Service shop-v2 has no ready endpoint.').first(),
   ).toBeVisible();
@@ -76,7 +78,7 @@ test('a learner plays the lesson on a canary release @sweep', async ({ page }) =
     await expect(page.locator('[data-card="shop-v2"]')).toBeInViewport({ ratio: 0.95 });
     if (step < 4) await lesson.press('Next');
   }
-  await passTimeUntil(page.locator('[data-call="public → shop-v1"][data-look="idle"]'));
+  await passTimeUntil(page.locator('[data-call="public → shop-v1"][data-look="idle"] > button'));
   await expect(page.locator('[data-call="public → shop-v2"]')).toHaveAttribute('data-look', 'served');
   expect(lesson.problems).toEqual([]);
 });
