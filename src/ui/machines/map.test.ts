@@ -202,6 +202,7 @@ describe('a card', () => {
     expect(linesOf(crashed, 64, 46)).toEqual(['shop', 'CrashLoop', 'BackOff']);
     expect(linesOf(crashed, 50, 30)).toEqual(['shop', 'crashed']);
     expect(linesOf(long, 100, 46)).toEqual(['recommendation-', 'service', 'f2gr8']);
+    expect(linesOf({ ...crashed, shape: 'pull', status: 'ErrImagePull' }, 40, 20)).toEqual([]);
     expect(linesOf(long, 50, 46)).toEqual(['f2gr8']);
   });
 

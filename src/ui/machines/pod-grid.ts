@@ -145,5 +145,7 @@ export function podLines(
     const atLeast = (font: number) => all.find((lines) => lines.every(({ size }) => size >= font));
     return (isLarge ? atLeast(largeFont) : undefined) ?? atLeast(GOOD_FONT) ?? atLeast(MIN_FONT);
   };
-  return best(statuses.flatMap(withNews)) ?? best(names) ?? [];
+  // Without text, these two get an arrow or a tick, which says more than their name.
+  const hasSign = shape === 'pull' || shape === 'done';
+  return best(statuses.flatMap(withNews)) ?? best(hasSign ? [] : names) ?? [];
 }
