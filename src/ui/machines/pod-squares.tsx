@@ -159,7 +159,8 @@ const Square = memo(function Square({
       )}
       {marks[0] !== undefined && <FaultIcon icon={marks[0].icon} x={width} size={Math.min(16, height)} />}
       {hold !== undefined && marks.length === 0 && (
-        <path className={css.held} data-held d={`M${width - 3} -3l5.5 9h-11z`} />
+        // On a low tile, the triangle rises so that it stays clear of the text.
+        <path className={css.held} data-held d={`M${width - 3} ${Math.min(-3, height / 2 - 14)}l5.5 9h-11z`} />
       )}
       {isStale && <path className={css.stale} d={`M-3 3v-6h6M${width + 3} ${height - 3}v6h-6`} />}
     </g>
