@@ -8,6 +8,9 @@ const CLUSTER_WORKER = /\/workers\/(?!offline)[^/]+\.ts$/;
 const LIGHT = /\/(?:index|class|embed)\.html$|\/(?:editor|yaml)-worker\.ts$/;
 /** A group joins the common chunk if that adds at most this much unneeded source code, summed over the kinds of worker. */
 const MAX_WASTED_BYTES = 150_000;
+/** A small helper that imports nothing costs less in the common chunk than in a file of its own. */
+const HELPER = /\/src\/lib\/[^/]+\.ts$/;
+const MAX_HELPER_BYTES = 1_000;
 
 export function chunkGroups() {
   let names;
@@ -58,6 +61,11 @@ function chunkNames(modules) {
       if (isBasic) basics.add(id);
       names.set(id, isBasic && !eagerUsers.some((user) => LIGHT.test(user)) ? 'common' : `shared${index}`);
     }
+  }
+  const light = [...modules.keys()].filter((id) => LIGHT.test(id)).flatMap((id) => [...importsOf(id, modules, false)]);
+  for (const [id, { importedIds, importers, code }] of modules) {
+    const isHelper = HELPER.test(id) && importedIds.length === 0 && code.length <= MAX_HELPER_BYTES;
+    if (isHelper && importers.length > 1 && !light.includes(id)) names.set(id, 'common');
   }
   return names;
 }
