@@ -41,6 +41,19 @@ describe('the layout of calls', () => {
     expect(zoom).toBeGreaterThan(1);
   });
 
+  it('looks the same whichever call came first, with versions in their order', () => {
+    const calls = ['visitors>gateway', 'gateway>shop-v2', 'gateway>shop-v1'];
+    for (const pairs of [calls, calls.toReversed()])
+      expect(orderOf(shapeOf(pairs).arrows)).toEqual([['visitors'], ['gateway'], ['shop-v1', 'shop-v2']]);
+  });
+
+  it('starts a cycle at the visitors', () => {
+    for (const [first, second] of ['ab', 'ba', 'wx', 'xw']) {
+      const { arrows } = shapeOf([`${second}>${first}`, `${first}>${second}`, `visitors>${first}`]);
+      expect(orderOf(arrows)).toEqual([['visitors'], [first], [second]]);
+    }
+  });
+
   it('keeps checkout at nearly full size between a lesson and the browser', () => {
     const { width, zoom } = lay(shapeOf(CHECKOUT), 620, 350);
     expect(zoom).toBeGreaterThan(0.95);

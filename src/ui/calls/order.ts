@@ -1,5 +1,6 @@
 // Sorts the cards into layers with dagre, and orders each layer so that few arrows cross. Sizes play no part in this.
 import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre';
+import { compareStrings } from '../../lib/order.ts';
 
 export interface Link {
   readonly id: string;
@@ -10,8 +11,10 @@ export interface Link {
 /** For each layer, the ids of its cards and of the arrows that pass between them, from top to bottom. */
 export type Order = readonly (readonly string[])[];
 
-export function orderOf(links: readonly Link[]): Order {
-  if (links.length === 0) return [];
+export function orderOf(unsorted: readonly Link[]): Order {
+  if (unsorted.length === 0) return [];
+  // dagre breaks ties by its input, which should not depend on who happened to call first.
+  const links = unsorted.toSorted((a, b) => compareStrings(b.id, a.id));
   const graph = new Graph<GraphLabel, NodeLabel, EdgeLabel>().setGraph({ rankdir: 'LR' });
   for (const id of links.flatMap(({ from, to }) => [from, to])) graph.setNode(id, { width: 1, height: 1 });
   const between = links.filter(({ from, to }) => from !== to);
