@@ -12,7 +12,7 @@ export const visits = (url) =>
     const card = page.locator('[data-card="visitors"]');
     await card.getByText('Visitors ·').waitFor();
     await untilInWorkers(page);
-    const visit = { url: await card.getByRole('button').getAttribute('title'), every: 1_000 / RATE };
+    const visit = { url: await card.locator('> button').getAttribute('title'), every: 1_000 / RATE };
     await page.evaluate(startRush, { text: JSON.stringify(visit), lasts: WARMS_UP });
     await card.getByText(new RegExp(`${RATE} (a|per) second`)).waitFor();
     const [cpu, { speed, p95 }] = await Promise.all([cpuShare(browser, SECONDS * 1_000), page.evaluate(pace, SECONDS)]);

@@ -31,7 +31,7 @@ export function Pile({ urls, showsEmpty = false }: Props): ReactNode {
     showsEmpty && (
       <div className={css.pile}>
         <span className={css.jar} />
-        <span className={css.counts}> {NOTHING}</span>
+        <span className={css.counts}>{NOTHING}</span>
       </div>
     )
   );
