@@ -42,11 +42,11 @@ export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
         ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind)))
         : cardsAt(row, j);
       if (own.length === 0) return null;
-      // A route and the cards before it stand beside all its backends, and a shared lane's cards beside all free rows, so that they make no row tall.
+      // A route and the cards before it stand beside all its backends, and the entrances of a shared lane beside all free rows, so that they make no row tall.
       const backends = lane.includes('service') ? [] : backendRows(cards, row);
-      const isTall = lane.length > 1;
+      const isTall = lane.length > 1 && !lane.includes('service');
       const end = order.findIndex((other, k) => k > i && !((isTall || backends.includes(other)) && isFree(other, j)));
-      const start = isTall && i === 0 ? 1 : i + 2;
+      const start = lane.length > 1 && i === 0 ? 1 : i + 2;
       return (
         <div
           key={`${row} ${j}`}
