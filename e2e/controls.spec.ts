@@ -47,13 +47,13 @@ test('a command that is typed outside the terminal lands in it, and is no series
   expect(await faults()).toEqual(before);
   expect((await statusOf(page)).running).toBe(true);
   await expect(page.locator(RUNNING_PODS)).toHaveCount(0);
-  await expect(tab('Reality')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('button', { name: /^View options/ })).toHaveAccessibleName('View options');
   await expect(page.getByRole('dialog')).toHaveCount(0);
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('h');
   await expect(faultChips(page)).toHaveCount(0);
-  for (const name of ['Apps', 'Machines']) {
+  for (const name of ['Apps', 'Calls', 'Machines']) {
     await page.keyboard.press('g');
     await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
   }

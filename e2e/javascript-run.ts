@@ -45,7 +45,7 @@ export async function runJavaScript(): Promise<Recording> {
     'kubectl wait --for=create deployment/blog --timeout=1m',
     'kubectl wait pod/probe --for=jsonpath={.status.phase}=Failed --timeout=1m',
     // Long lines wrap, and would push the first ones out of a small terminal.
-    "kubectl logs probe; clear; kubectl logs probe | grep -oE 'stack overflow [0-9]+|GMT.[0-9]+|limit of [0-9]+ steps'",
+    "kubectl logs probe; clear; echo $(kubectl logs probe | grep -oE 'stack overflow [0-9]+|GMT.[0-9]+|limit of [0-9]+ steps')",
     'echo $(kubectl get deployment blog -o name; kubectl exec limited -- grep nr_thr /sys/fs/cgroup/cpu.stat)',
     // A worker loads md5sum on demand, after it has banned the Math.sin that MD5's library calls.
     "echo $(helm get manifest dice | grep -o 'BEGIN CERT'; grep -o 'nested template calls' loop.txt; printf abc | md5sum | cut -c1-8)",
