@@ -97,7 +97,7 @@ test('rolling update: a broken image stops halfway, and the undo repairs it @swe
   await expect(row('Deployment shop')).toContainText('updating');
   await passTime(page, 45);
   await expect(shopPage().getByRole('heading')).toHaveText('The Shop 2.0');
-  await step('Roll out the broken 3.0', 30);
+  await step('Roll out broken 3.0', 30);
   await expect(row('Deployment shop')).toContainText('rollout stuck');
   await expect(pods('unready')).toHaveCount(2);
   await expect(pods('running')).toHaveCount(3);
@@ -146,7 +146,7 @@ test('etcd: two members elect a leader, and one alone has no quorum @sweep', asy
   const { step, story, picture } = await open('quorum', 3);
   await step('Power off the leader', 5);
   await expect(story).toContainText(/leader|leads/);
-  await step('Power off a second member', 15);
+  await step('Power off another', 15);
   await expect(story).toContainText('no quorum');
   await expect(story).toContainText('still succeeding');
   await expect(page.locator('[data-quorum="lost"]')).toHaveText('No quorum: 1 of 3');
@@ -226,7 +226,7 @@ test('Ingress: each site reaches its pods through one load balancer @sweep', asy
         .first(),
     ).toBeVisible();
   // A visit can still go to a pod that has just ended. It gets no answer, and its visitor gives up after ten seconds.
-  await step('Scale the blog to zero', 15.5);
+  await step('Stop the blog', 15.5);
   await expect(card('visitors').filter({ hasText: 'blog.example' })).toContainText('error 503');
   await expect(card('visitors').filter({ hasText: 'shop.example' })).toContainText(' 0 failed');
   await picture();

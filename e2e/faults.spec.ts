@@ -25,7 +25,7 @@ test.afterAll(closeAllPages);
 
 const machine = (name: string) => cluster.target(`machine:${name}`);
 const fault = (label: string) => page.getByRole('button', { name: label, exact: true });
-const card = () => page.getByRole('main').getByRole('heading', { level: 3 });
+const card = () => page.getByRole('region', { name: /^preview/ }).getByRole('heading', { level: 3 });
 const toast = (text: string | RegExp) => page.getByText(text).first();
 
 test('three common faults come first; the page remembers that all were opened', async () => {

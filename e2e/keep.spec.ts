@@ -65,6 +65,8 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
 
 test('the terminal takes pasted text and endless output, and files come and go @sweep', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  // The pasted lines need a terminal of seven rows.
+  await page.setViewportSize({ width: 1280, height: 900 });
   const cluster = await openCluster(page, BARE);
   const { terminal } = cluster;
   const paste = async (text: string): Promise<void> => {

@@ -64,8 +64,8 @@ function CardBox({ card }: { readonly card: Card }): ReactNode {
       <small className={css.state} aria-hidden="true">
         {statusParts(state.text).map((part, i) => (
           <Fragment key={i}>
+            {i > 0 && <wbr />}
             {part}
-            <wbr />
           </Fragment>
         ))}
       </small>

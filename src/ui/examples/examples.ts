@@ -140,7 +140,7 @@ export const EXAMPLES: readonly Example[] = [
     pods: 4,
     steps: [
       step('Roll out 2.0', ROLL_OUT),
-      step('Roll out the broken 3.0', setImage('shop', '3.0')),
+      step('Roll out broken 3.0', setImage('shop', '3.0')),
       step('Undo it', 'kubectl rollout undo deployment/shop'),
     ],
   },
@@ -171,7 +171,7 @@ export const EXAMPLES: readonly Example[] = [
     ...STOREFRONT,
     files: ['storefront/shop.yaml'],
     pods: 6,
-    steps: [about('Power off a worker, then skip the waits', hostIn('worker', 'on'), powerOff), HEAL],
+    steps: [about('Power off a worker', hostIn('worker', 'on'), powerOff), HEAL],
   },
   {
     name: 'quorum',
@@ -183,8 +183,8 @@ export const EXAMPLES: readonly Example[] = [
     pods: 6,
     steps: [
       about('Power off the leader', ({ world }) => etcdLeader(world)?.host, powerOff),
-      about('Power off a second member', hostIn('control-plane', 'on'), powerOff),
-      step('Try to scale', 'kubectl scale deployment/shop --replicas=9 --request-timeout=5s'),
+      about('Power off another', hostIn('control-plane', 'on'), powerOff),
+      step('Scale the shop', 'kubectl scale deployment/shop --replicas=9 --request-timeout=5s'),
       HEAL,
     ],
   },
@@ -210,7 +210,7 @@ export const EXAMPLES: readonly Example[] = [
     pods: 3,
     steps: [
       about(
-        'Power off db-1’s node, then skip the waits',
+        'Power off db-1’s node',
         pod(({ name }) => name === 'db-1'),
         ({ node }) => powerOff(node),
       ),
@@ -247,7 +247,7 @@ export const EXAMPLES: readonly Example[] = [
     visits: { key: `${PREFIX.ingresses}default/sites`, every: 1_000 },
     steps: [
       step('Open the blog', 'open http://blog.example/'),
-      step('Scale the blog to zero', 'kubectl scale deployment/blog --replicas=0'),
+      step('Stop the blog', 'kubectl scale deployment/blog --replicas=0'),
       step('Bring it back', 'kubectl scale deployment/blog --replicas=2'),
     ],
   },

@@ -71,7 +71,7 @@ it('the opening names its Pod, sells, and shows both versions during a rollout t
 
 it('the readiness probe keeps the broken version from visitors', async () => {
   const { url, step } = await setUp('rolling-update');
-  await step('Roll out the broken 3.0', 15);
+  await step('Roll out broken 3.0', 15);
   expect(new Set(await watch(url, 8))).toEqual(new Set(['The Shop 1.0']));
   const broken = must(/^(\S+) +0\/1 +Running/m.exec(await type('kubectl get pods'))?.[1]);
   expect(await type(`kubectl exec ${broken} -- curl -si localhost`)).toMatch(/^HTTP\S+ 500.*The Shop 3\.0/s);
