@@ -43,6 +43,7 @@ test('dragging alone slows one call, cuts another and powers off a machine', asy
     const before = await placesOf(page);
     await drag('latency', 'Slow network', label(page, 'shop → payments'));
     await passTimeUntil(label(page, 'shop → payments').getByText('times out'), 2);
+    await passTimeUntil(page.locator('[data-call="Visitors → shop"]').getByText('/checkout'));
     await expect(arrow(page, 'shop → redis')).toHaveAttribute('data-look', 'served');
     await drag('partition', 'Cut network', label(page, 'shop → redis'));
     await passTimeUntil(arrow(page, 'shop → redis').and(page.locator('[data-look=silent]')), 2);

@@ -19,6 +19,7 @@ import { useLayout } from '../widgets/panes/frame-store.ts';
 import { edgeOf, EDGE_TYPES } from './arrow.tsx';
 import css from './calls.module.css';
 import { nodeOf, NODE_TYPES } from './card.tsx';
+import { failingUrlsOf } from './failing-urls.ts';
 import { FollowedRequest } from './followed-request.tsx';
 import { layoutOf, type Layout, type Shape } from './layout.ts';
 import { MachineRow } from './machine-row.tsx';
@@ -61,8 +62,9 @@ function usePicture(apps: Apps): Picture {
   const namespaces = useView((view) => view.namespaces);
   return useMemo(() => {
     void step;
-    const graph = callGraphOf(trace.getState().model.world);
-    return pictureOf(graph, apps, marks, (namespace) => showsNamespace(namespaces, namespace));
+    const { world } = trace.getState().model;
+    const isShown = (namespace: string): boolean => showsNamespace(namespaces, namespace);
+    return pictureOf(callGraphOf(world), apps, marks, isShown, failingUrlsOf(world));
   }, [trace, step, apps, marks, namespaces]);
 }
 

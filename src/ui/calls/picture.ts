@@ -31,8 +31,10 @@ export interface Card {
 export interface Arrow extends Call {
   readonly caller: string;
   readonly callee: string;
-  /** Its share of the requests that a proxy or a Service divides between several workloads. */
+  /** Its share of the requests that a Gateway or a Service divides between several workloads. */
   readonly split: number | undefined;
+  /** Of the visitors' only arrow: the URLs that have its trouble, unless all do. */
+  readonly urls?: string | undefined;
   /** What a fault that is dropped on it hits. No fault applies to a single call to the internet. */
   readonly target: Target | undefined;
   readonly faults: readonly string[];
@@ -53,6 +55,7 @@ export function pictureOf(
   apps: Apps,
   marks: readonly FaultMark[],
   isShown: (namespace: string) => boolean,
+  failingUrls: string | undefined,
 ): Picture {
   const shown = new Set(graph.parties.flatMap(({ id, namespace }) => (namespace && isShown(namespace) ? id : [])));
   const calls = graph.calls.filter(({ from, to }) => shown.has(from) || shown.has(to));
@@ -89,11 +92,13 @@ export function pictureOf(
     if (from === undefined || to === undefined) return [];
     const hop = { to: call.service ?? call.to, callers: uidsOf(from.pods), callees: uidsOf(to.pods) };
     const faults = claim(marksOnCall(marks, hop));
+    const isOnlyEntrance = from.kind === 'visitors' && calls.every((other) => other === call || other.from !== from.id);
     return {
       ...call,
       caller: from.name,
       callee: to.name,
       split: splitOf(call, from, calls),
+      urls: isOnlyEntrance ? failingUrls : undefined,
       target: targetOf(hop.to, from, to),
       faults,
     };
@@ -133,9 +138,10 @@ function serviceOf(id: string, row: Row | undefined, calls: readonly Call[], app
 }
 
 function splitOf(call: Call, caller: Card, calls: readonly Call[]): number | undefined {
-  const isProxy = caller.kind === 'ingress' || caller.kind === 'gateway';
   const sharesService = ({ service }: Call): boolean => service !== undefined && service === call.service;
-  const rivals = calls.filter((other) => other.from === call.from && (isProxy || sharesService(other)));
+  const rivals = calls.filter(
+    (other) => other.from === call.from && (caller.kind === 'gateway' || sharesService(other)),
+  );
   const total = rivals.reduce((sum, { rate }) => sum + rate, 0);
   return call.rate > 0 && total > call.rate ? call.rate / total : undefined;
 }

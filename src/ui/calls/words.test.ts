@@ -16,6 +16,7 @@ it.each<[Partial<Arrow>, string, string]>([
   [{ trouble: LATE }, 'failed', '503 after 2 s | 30% of 6/s'],
   [{ trouble: LATE, faults: ['f1'] }, 'failed', '30%: 503 after 2 s'],
   [{ trouble: LATE, from: 'visitors' }, 'failed', '503 after 2 s | some of 6/s'],
+  [{ trouble: LATE, from: 'visitors', urls: '/checkout' }, 'failed', '503 after 2 s | /checkout'],
   [{ trouble: { kind: 'timeout', share: 1 } }, 'silent', 'times out | 6/s'],
   [{ trouble: { kind: 'slow', share: 1, after: 1_500_000 } }, 'slow', 'takes 1.5 s | 6/s'],
 ])('labels an arrow with %j', (change, look, text) => {

@@ -48,7 +48,7 @@ const joined = (parts: readonly (string | false | undefined)[], separator: strin
   parts.filter(Boolean).join(separator);
 
 /** The texts above and below the line. A fault's chip takes the place below it. */
-export function labelOf({ from, rate, latency, trouble, split, faults }: Arrow, hidesCause: boolean) {
+export function labelOf({ from, rate, latency, trouble, split, urls, faults }: Arrow, hidesCause: boolean) {
   const perSecond = rate > 0 && `${rateText(rate)}/s`;
   const hasChip = faults.length > 0;
   if (trouble === undefined) {
@@ -58,15 +58,16 @@ export function labelOf({ from, rate, latency, trouble, split, faults }: Arrow, 
   const what = troubleText(trouble, hidesCause);
   // The visitors' card has their share. This one would differ from it, because it includes the laptop's requests.
   const share = from === VISITORS ? shareText(trouble) && 'some' : shareText(trouble);
+  if (share && urls !== undefined && !hasChip) return { above: what, below: urls };
   return hasChip ? { above: joined([share, what], ': ') } : { above: what, below: joined([share, perSecond], ' of ') };
 }
 
 /** `shop calls payments: 6 per second, 9 ms` */
-export function arrowText({ caller, callee, from, rate, latency, trouble }: Arrow, hidesCause: boolean): string {
+export function arrowText({ caller, callee, from, rate, latency, trouble, urls }: Arrow, hidesCause: boolean): string {
   const facts = [
     rate === 0 ? 'no requests now' : `${rateText(rate)} per second`,
     rate > 0 && latency !== undefined && timeText(latency),
-    trouble && joined([troubleText(trouble, hidesCause), shareText(trouble)], ' for '),
+    trouble && joined([troubleText(trouble, hidesCause), urls ?? shareText(trouble)], ' for '),
   ];
   return `${caller} ${from === VISITORS ? 'call' : 'calls'} ${callee}: ${joined(facts, ', ')}`;
 }
