@@ -108,7 +108,7 @@ test('the etcd log opens on your objects, its raw form hides lease renewals, and
   await expect(page.getByRole('columnheader', { name: 'cp-3' })).toBeVisible();
   await expect(renewal).toHaveCount(0);
   // A low log hides this switch.
-  for (let rem = 0; rem < 3; rem++) await edge('Terminal').press('ArrowUp');
+  for (let rem = 0; rem < 5; rem++) await edge('Terminal').press('ArrowUp');
   await page.getByRole('checkbox', { name: 'Lease renewals' }).check();
   await passTimeUntil(renewal);
   const own = log.getByRole('row').filter({ has: page.getByTitle('you wrote this') });

@@ -212,6 +212,14 @@ async function canary(studio) {
   await studio.picture('canary');
 }
 
+async function calls(studio) {
+  await studio.open('example=checkout');
+  await studio.pass(10);
+  await studio.type('fault latency 3s deploy/shop -> svc/payments');
+  await studio.pass(20);
+  await studio.picture('calls');
+}
+
 async function browser(studio) {
   await studio.open('example=rolling-update&controlPlanes=1');
   await studio.page.getByRole('tab', { name: 'Present' }).click();
@@ -372,6 +380,7 @@ export const SCENES = {
       phone,
       operator,
       canary,
+      calls,
       drill,
       inside,
       helm,

@@ -22,10 +22,10 @@ const GENERATORS: Readonly<Record<string, string>> = {
   'poddisruptionbudgets.policy': 'create pdb NAME --selector=app=my-deployment --max-unavailable=1',
   'priorityclasses.scheduling.k8s.io': 'create priorityclass NAME --value=1000',
   'roles.rbac.authorization.k8s.io': 'create role NAME --verb=get,list --resource=pods',
-  'rolebindings.rbac.authorization.k8s.io': 'create rolebinding NAME --role=my-role --user=jane',
+  'rolebindings.rbac.authorization.k8s.io': 'create rolebinding NAME --role=my-role --user=my-user',
   'clusterroles.rbac.authorization.k8s.io': 'create clusterrole NAME --verb=get,list --resource=nodes',
   'clusterrolebindings.rbac.authorization.k8s.io':
-    'create clusterrolebinding NAME --clusterrole=my-clusterrole --user=jane',
+    'create clusterrolebinding NAME --clusterrole=my-clusterrole --user=my-user',
 };
 
 const POD_TEMPLATE = `  selector:
