@@ -98,7 +98,8 @@ let measured: { readonly window: string; readonly rem: number } | undefined;
 
 /** Pixels of a rem: tokens.css makes it larger on large screens. Asking for a style costs a layout, so each size of the window asks once. */
 export function remNow(): number {
-  const window = `${innerWidth}x${innerHeight}`;
+  // The window has its new size before the resize event enlarges the text.
+  const window = `${innerWidth}x${innerHeight} ${document.documentElement.hasAttribute('data-large-window')}`;
   if (measured?.window !== window)
     measured = { window, rem: parseFloat(getComputedStyle(document.documentElement).fontSize) };
   return measured.rem;
