@@ -58,7 +58,7 @@ async function dragByFinger(page: Page, label: string, onto: Locator): Promise<v
   const picture = page.locator('main > :has([data-stacked], .react-flow)');
   await picture.evaluate((element) => element.scrollTo(0, 0));
   const { y, height } = await boxOf(picture);
-  await page.getByRole('button', { name: 'More faults' }).tap();
+  await page.getByRole('button', { name: 'More faults', exact: true }).tap();
   const entry = page.getByRole('menuitem', { name: label }).first();
   const from = await boxOf(entry);
   await touch('touchStart', { x: from.x + 99, y: from.y + 9 });

@@ -91,7 +91,7 @@ export async function dropFault(
 ): Promise<void> {
   const button = page.locator(`[data-fault="${fault}"]`);
   const isInMenu = !(await button.isVisible());
-  if (isInMenu) await page.getByRole('button', { name: 'More faults' }).click();
+  if (isInMenu) await page.getByRole('button', { name: 'More faults', exact: true }).click();
   const item = isInMenu
     ? page.getByRole('menuitem', { name: offeredFaults.find(({ name }) => name === fault)?.label ?? fault })
     : button;

@@ -21,7 +21,7 @@ test.afterAll(closeAllPages);
 
 const chips = () => page.getByRole('region', { name: 'active faults' });
 const entry = (name: string) => page.getByRole('menuitem', { name, exact: true });
-const openMenu = () => page.getByRole('button', { name: 'More faults' }).click();
+const openMenu = () => page.getByRole('button', { name: 'More faults', exact: true }).click();
 const faultInputs = async () => (await recordingOf(page)).inputs.filter(({ kind }) => kind === 'fault');
 
 /** A menu runs its command after it has closed. The clock waits for that, so the countdown doesn't depend on the machine's speed. */

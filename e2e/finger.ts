@@ -10,7 +10,7 @@ export async function dragByFinger(page: Page, label: string, onto: Locator): Pr
   await picture.evaluate((element) => element.scrollTo(0, 0));
   const { y, height } = await boxOf(picture);
   const main = await boxOf(page.getByRole('main'));
-  await page.getByRole('button', { name: 'More faults' }).tap();
+  await page.getByRole('button', { name: 'More faults', exact: true }).tap();
   const entry = page.getByRole('menuitem', { name: label }).first();
   await entry.scrollIntoViewIfNeeded();
   const from = await boxOf(entry);

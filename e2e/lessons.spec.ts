@@ -325,7 +325,7 @@ test('an exercise marks no fault, and never says that all is well @sweep', async
   await lesson.ready();
   await page.locator('[data-target="machine:worker-1"]').getByText('worker-1', { exact: true }).click();
   await expect(page.getByRole('term').filter({ hasText: 'pods' })).toBeVisible();
-  const clues = page.locator('[data-target] [title*="clock"], dd:has-text("clock")');
+  const clues = page.locator('[data-target] [title*="clock"], [data-fault-chip], dd:has-text("clock")');
   await expect(clues).toHaveCount(0);
   await lesson.type('fault heal all');
   await expect(lesson.story).toContainText('The diagnosis is hidden.');

@@ -15,7 +15,7 @@ test('the keyboard switches the chaos monkey on and off, an embed replays it, an
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await passTime(page, 5);
   const toggle = page.getByRole('menuitemcheckbox', { name: /Chaos monkey/ });
-  const openMenu = () => page.getByRole('button', { name: 'More faults' }).press('Enter');
+  const openMenu = () => page.getByRole('button', { name: 'More faults', exact: true }).press('Enter');
 
   await openMenu();
   await toggle.press('Enter');

@@ -58,7 +58,7 @@ test('Pause process treats the paused workload like any other', async ({ page })
   await page.goto(`./${SMALL}&example=checkout&mystery=5`);
   await expect(panelOf(page).getByRole('heading')).toHaveText('Mystery 5.');
   await passTime(page, 2);
-  const workloads = page.locator('[data-target^="object:/registry/deployments/default/"]');
+  const workloads = page.locator('button[data-target^="object:/registry/deployments/default/"]');
   await workloads.and(page.locator('[data-target$="/shop"]')).focus();
   await page.keyboard.press('p');
   await expect(page.getByRole('region', { name: 'preview' }).getByRole('paragraph')).toHaveText('shop will be paused.');
