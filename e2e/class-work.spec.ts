@@ -80,7 +80,7 @@ test("links open their run on a class's server, and students get their work when
     await button(stranger, 'Join the class').click();
     await expect(button(stranger, 'Join')).toBeVisible();
     await stranger.evaluate((hash) => (location.hash = hash), `example=self-healing&${TINY}`);
-    await expect(stranger.getByText('Self-healing').first()).toBeVisible();
+    await expect(stranger.getByRole('region', { name: 'example' })).toContainText('Self-healing');
     await stranger.close();
   });
 

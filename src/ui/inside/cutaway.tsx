@@ -80,7 +80,7 @@ export function Cutaway({ name }: { readonly name: CutawayName }): ReactNode {
     if (document.hasFocus() && document.activeElement === document.body) pane.current?.focus();
   }, []);
   return (
-    <main className={css.pane} data-cutaway>
+    <main className={css.pane} data-inside>
       <section ref={pane} className={css.cutaway} aria-label={title} tabIndex={-1} data-slide={isSlide}>
         <nav className={css.breadcrumb} aria-label="breadcrumb">
           <button type="button" aria-keyshortcuts="Escape" onClick={() => leaveCutaway(run)}>

@@ -41,7 +41,7 @@ let opener: Target | undefined;
 /** The part that the user opened, or else the first one of its kind. */
 export function placeOnMap(name: CutawayName): HTMLElement | SVGElement | null {
   const find = (test: string) => document.querySelector<HTMLElement | SVGElement>(`main [data-target${test}]`);
-  if (document.querySelector('[data-cutaway]') !== null) return null;
+  if (document.querySelector('[data-inside]') !== null) return null;
   const own = opener && cutawayOf(opener)?.view === name ? find(`="${CSS.escape(targetId(opener))}"`) : null;
   return own ?? find(`$="/${PROGRAMS[name]}"`);
 }
