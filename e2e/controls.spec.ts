@@ -61,7 +61,7 @@ test('a command that is typed outside the terminal lands in it, and is no series
 
 test('the suggestions of the toolbar and of help do not collide @sweep', async () => {
   for (const name of ['web', 'web-2']) {
-    await choose(page, 'nginx × 6', 'Add');
+    await choose(page, 'nginx × 6', 'More faults');
     await expect(cluster.terminal).toContainText(`service/${name} exposed`);
   }
   await run(cluster, 'kubectl delete deployment web-2 && eval "$(help | head -1 | sed "s/   .*//")"');

@@ -1,6 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { listen } from './screen-reader.ts';
+import { boxOf } from './cluster-page.ts';
 import { statusOf } from './session.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -41,6 +42,8 @@ test('a teacher presents the tour with a remote, goes back, and keeps its cluste
     const { smallest, overflow } = await measureDrawing(page);
     expect(smallest).toBeGreaterThanOrEqual(20);
     expect(overflow).toBe(0);
+    const { x, width } = await boxOf(tour);
+    expect(x + width, 'a fault takes no room from the narration').toBe(1280);
   }
   expect(seen.join()).not.toMatch(/on record|no longer stored|been recorded yet/);
   for (const text of ['No ReplicaSet yet', 'no node checked yet', 'No sandbox', '✓✗✗✗', 'Eviction in'])

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { BrowserToggle } from '../browser/toggle.tsx';
 import { OPENING } from '../examples/examples.ts';
 import { useMystery } from '../mystery/current.ts';
+import { ActiveFaults } from '../palette/active-faults.tsx';
 import { FaultTools } from '../palette/fault-tools.tsx';
 import { useRunState, useView } from '../session/use-run.ts';
 import { useGuide, useHidesCluster } from '../stores/guide.ts';
@@ -22,6 +23,8 @@ export function Toolbar(): ReactNode {
   const isPhone = useIsPhone();
   const hasCluster = useRunState((state) => state.hasCluster);
   const example = useExampleWithSteps();
+  // The tour needs the whole status line, and its buttons must stay under the presenter's pointer.
+  const hasTourFaults = useView(({ isTouring, follow }) => isTouring === true && follow === undefined);
   if (useHidesCluster()) return null;
   return (
     <nav className={css.toolbar} aria-label="toolbar">
@@ -31,6 +34,11 @@ export function Toolbar(): ReactNode {
           {hasCluster && <ViewMenu />}
           {hasCluster && <BeliefSwitch />}
           {example && <Steps example={example} />}
+          {hasTourFaults && (
+            <div className={css.tourFaults}>
+              <ActiveFaults />
+            </div>
+          )}
           {hasCluster ? <FaultTools /> : <span className={css.spacer} />}
           {!isPhone && <BrowserToggle />}
         </div>

@@ -61,7 +61,7 @@ export function HeadlineBar({ children, canInvite = false, tools }: Props): Reac
     <>
       <section className={css.bar} data-story={headline.topic} aria-label="story">
         <div className={css.slot}>{children}</div>
-        <div className={css.aside}>{isReplaced && <ActiveFaults />}</div>
+        <div className={css.aside}>{isFollowing && <ActiveFaults />}</div>
         <div
           className={`${css.headline} ${headline.bad && !showsInvitation && !answer ? css.bad : ''}`}
           data-outcome={shown && (answer ? 'answer' : 'interim')}
