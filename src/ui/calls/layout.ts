@@ -62,9 +62,9 @@ export function layoutOf(shape: Shape, order: Order, pane: Size, maxZoom: number
 /** The factors are the average widths of a letter. */
 function sizeOf({ nameLength, captionLength, isVisitors, hasPods }: CardShape, form: Form): Size {
   if (isVisitors) return VISITORS;
-  const [name, caption] = [nameLength * 8, captionLength * 6];
+  const [name, caption] = [nameLength * 8, captionLength * 6.4];
   if (!hasPods) return { width: Math.min(MAX_CARD_WIDTH, Math.max(name, caption) + 30), height: CARD_HEIGHT.wide };
-  const content = form === 'wide' ? Math.max(name + 80, caption + 84) : Math.max(name, caption, 112);
+  const content = form === 'wide' ? Math.max(name + 80, caption + 76) : Math.max(name, caption, 112);
   return { width: Math.ceil(Math.min(MAX_CARD_WIDTH, content + 20)), height: CARD_HEIGHT[form] };
 }
 
