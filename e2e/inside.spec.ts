@@ -113,9 +113,8 @@ test('a cutaway grows out of its component, and Escape returns the focus there',
   const kubelet = cluster.target('component:worker-2/kubelet');
   const starts = await page.evaluateHandle(() => {
     const found: number[] = [];
-    const root = document.documentElement;
-    root.animate = (keyframes, options) => {
-      const animation = Element.prototype.animate.call(root, keyframes, options);
+    HTMLElement.prototype.animate = function (keyframes, options) {
+      const animation = Element.prototype.animate.call(this, keyframes, options);
       const start = new DOMMatrix(String((animation.effect as KeyframeEffect).getKeyframes()[0]?.['transform']));
       // The map starts at its full size.
       if (start.a < 1) found.push(start.e);
