@@ -1,5 +1,6 @@
 // Shows a stranger's HTML. docs/design/browser.md explains the defences.
 import { useEffect, useEffectEvent, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
+import { memoize } from '../../../lib/memoize.ts';
 import SCRIPT from './frame-script.js?raw';
 import { readFrameMessage, type PageInput } from './messages.ts';
 import css from './page-frame.module.css';
@@ -29,11 +30,15 @@ const FRAME_DOCUMENT = `<!doctype html><meta http-equiv="Content-Security-Policy
 <style>${DEFAULT_STYLE}</style><script>${SCRIPT}</script>
 <p>Kubarium can't show this page, because this site's Content Security Policy lacks ${FRAME_SCRIPT_HASH} in script-src.`;
 
+/** A page that reloads every second alternates between a few texts, one for each Pod. */
+const sanitizeOnce = memoize(sanitizePage, 32);
+const MAX_REMEMBERED = 32_000;
+
 export function PageFrame({ html, title, url = '', onInput }: Props): ReactNode {
   const frame = useRef<HTMLIFrameElement>(null);
   const [loads, setLoads] = useState(0);
   const [refused, setRefused] = useState<{ url: string; problem: string }>();
-  const sanitized = useMemo(() => sanitizePage(html), [html]);
+  const sanitized = useMemo(() => (html.length <= MAX_REMEMBERED ? sanitizeOnce : sanitizePage)(html), [html]);
   useEffect(() => {
     // An opaque origin has no name to address.
     if (loads > 0) frame.current?.contentWindow?.postMessage({ html: sanitized, url }, '*');
