@@ -1,7 +1,8 @@
 // Faults on Services, arrows and rows: by mouse, by keyboard and by finger.
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Locator, type Page } from '@playwright/test';
-import { boxOf, dropFault, openPaused, takeStep, type Box, type ClusterPage } from './cluster-page.ts';
+import { expect, test, type Page } from '@playwright/test';
+import { dropFault, openPaused, takeStep, type Box, type ClusterPage } from './cluster-page.ts';
+import { dragByFinger } from './finger.ts';
 import { illegibleText } from './legible.ts';
 import { passTime, passTimeUntil, recordingOf } from './session.ts';
 
@@ -48,32 +49,6 @@ function middleOfArrow(page: Page, callee: string): Promise<Box> {
 async function becomePhone(page: Page): Promise<void> {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('tab', { name: 'Cluster' }).tap();
-}
-
-/** Holds an entry of the menu, and carries it to the picture's lower edge until the target has scrolled into view. */
-async function dragByFinger(page: Page, label: string, onto: Locator): Promise<void> {
-  const device = await page.context().newCDPSession(page);
-  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: { x: number; y: number }[]) =>
-    device.send('Input.dispatchTouchEvent', { type, touchPoints });
-  const picture = page.locator('main > :has([data-stacked], .react-flow)');
-  await picture.evaluate((element) => element.scrollTo(0, 0));
-  const { y, height } = await boxOf(picture);
-  await page.getByRole('button', { name: 'More faults', exact: true }).tap();
-  const entry = page.getByRole('menuitem', { name: label }).first();
-  const from = await boxOf(entry);
-  await touch('touchStart', { x: from.x + 99, y: from.y + 9 });
-  await expect(entry).toHaveAttribute('data-held');
-  await touch('touchMove', { x: 200, y: y + height });
-  await expect(onto).toBeInViewport({ ratio: 0.999 });
-  await expect(async () => {
-    await touch('touchMove', { x: 200, y: y + height / 2 });
-    const to = await boxOf(onto);
-    const point = { x: to.x + to.width / 2, y: to.y + to.height / 2 };
-    await touch('touchMove', { ...point, y: Math.max(y + 10, Math.min(point.y, y + height - 10)) });
-    await expect(onto).toHaveAttribute('data-aimed', { timeout: 500 });
-    expect(await boxOf(onto)).toEqual(to);
-  }).toPass();
-  await touch('touchEnd');
 }
 
 test('a Service is slowed and an arrow is cut, and the status line names each cause', async ({ page }) => {

@@ -5,7 +5,7 @@ import { marksOnObject, marksOnPods, type FaultMark } from '../selectors/fault-m
 import { useFaultMarks } from '../session/use-fault-marks.ts';
 import type { Size } from '../widgets/panes/frame.ts';
 import type { Apps } from './apps.ts';
-import { boxAround, freeSpot, grown, type Wish } from './free-space.ts';
+import { boxAround, freeSpot, grown, type Preference } from './free-space.ts';
 import css from './links.module.css';
 import type { Ruler } from './measure.ts';
 import type { Card } from './model.ts';
@@ -28,19 +28,19 @@ export function FaultChips({ apps, ruler, lines }: Props): ReactNode {
   const layer = useRef<HTMLDivElement>(null);
   const victims = useShownFaults().flatMap((fault) => {
     const mark = marks.find(({ id }) => id === fault.id);
-    const wish = mark === undefined ? onMachine(fault, ruler) : onApplication(mark, apps, ruler);
-    return wish === undefined ? [] : { id: fault.id, wish, own: mark && serviceOf(mark, apps)?.id };
+    const preference = mark === undefined ? onMachine(fault, ruler) : onApplication(mark, apps, ruler);
+    return preference === undefined ? [] : { id: fault.id, preference, own: mark && serviceOf(mark, apps)?.id };
   });
   useLayoutEffect(() => {
     if (victims.length === 0) return;
     const obstacles = [...ruler.contents(), ...lines];
-    for (const [i, { wish, own }] of victims.entries()) {
+    for (const [i, { preference, own }] of victims.entries()) {
       const chip = layer.current?.children[i];
       if (!(chip instanceof HTMLElement)) continue;
       const size = { width: chip.offsetWidth + 2 * CLEARANCE, height: chip.offsetHeight + 2 * CLEARANCE };
       const cards = apps.cards.flatMap(({ id }) => (id === own ? [] : (ruler.anchor(id) ?? [])));
       const taken = [...obstacles, ...cards.map((card) => grown(card, -CARD_PADDING))];
-      const spot = freeSpot(size, wish(size), ruler.bounds, taken);
+      const spot = freeSpot(size, preference(size), ruler.bounds, taken);
       chip.toggleAttribute('data-placed', spot !== undefined);
       if (spot === undefined) continue;
       const box = boxAround(spot, size);
@@ -59,7 +59,7 @@ export function FaultChips({ apps, ruler, lines }: Props): ReactNode {
   );
 }
 
-type Place = (chip: Size) => Wish;
+type Place = (chip: Size) => Preference;
 
 const centreOf = ({ left, right }: Box): number => (left + right) / 2;
 
@@ -91,19 +91,19 @@ function onApplication(mark: FaultMark, apps: Apps, ruler: Ruler): Place | undef
 }
 
 /** In the card if it has room, or else on its upper or lower edge. */
-function onCard(card: Box, { width, height }: Size): Wish {
+function onCard(card: Box, { width, height }: Size): Preference {
   const x = Math.max(centreOf(card), card.right - width / 2 - CARD_PADDING);
   return { zone: grown(card, 0, height * 0.7), near: [x, (card.top + card.bottom) / 2] };
 }
 
-function besidePod(pod: Box, { width, height }: Size, em: number): Wish {
+function besidePod(pod: Box, { width, height }: Size, em: number): Preference {
   const zone = grown(pod, (width + em) / 2, height * 0.7);
   // Its state stands below a Pod, so the chip may have to skip a line.
   return { zone: { ...zone, bottom: zone.bottom + height }, near: [centreOf(pod), pod.top] };
 }
 
 /** Left of the machines' columns, where it can't be mislines for a fault of a Pod. */
-function onRow(row: Box, { width }: Size, { em, firstMachine }: Ruler): Wish {
+function onRow(row: Box, { width }: Size, { em, firstMachine }: Ruler): Preference {
   const right = firstMachine !== undefined && firstMachine.left > row.left + width ? firstMachine.left : row.right;
   const zone = { ...row, left: row.left + width / 2, right: right - width / 2 };
   return { zone, near: [zone.right - em / 2, row.top + 1.2 * em] };

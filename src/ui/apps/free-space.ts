@@ -30,14 +30,19 @@ export function boxesOfLine(points: readonly Point[]): Box[] {
   });
 }
 
-export interface Wish {
+export interface Preference {
   /** The centre must lie in this box, so that a reader sees whom the chip belongs to. */
   readonly zone: Box;
   readonly near: Point;
 }
 
-/** The free centre that is nearest to the wish. Undefined: the zone has no room. */
-export function freeSpot(size: Size, { zone, near }: Wish, bounds: Box, obstacles: readonly Box[]): Point | undefined {
+/** The free centre that is nearest to the preferred point. Undefined: the zone has no room. */
+export function freeSpot(
+  size: Size,
+  { zone, near }: Preference,
+  bounds: Box,
+  obstacles: readonly Box[],
+): Point | undefined {
   const nearby = obstacles.filter((box) => overlap(box, grown(zone, size.width, size.height)));
   let best: Point | undefined;
   let least = Infinity;
