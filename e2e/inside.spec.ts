@@ -10,6 +10,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const region = (page: Page, name: string) => page.getByRole('region', { name: `Inside ${name}` });
 
 async function expectAccessible(page: Page): Promise<void> {
+  await page.getByRole('main').evaluate((main) => Promise.all(main.getAnimations().map(({ finished }) => finished)));
   const { violations } = await new AxeBuilder({ page }).include('main').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 }

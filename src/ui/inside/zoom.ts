@@ -76,6 +76,5 @@ function growthFrom(part: Element, map: Element): PropertyIndexedKeyframes {
   return {
     transformOrigin: ['0 0', '0 0'],
     transform: [`translate(${left}px, ${middle - (pane.height * scale) / 2}px) scale(${scale})`, 'none'],
-    opacity: [0.4, 1],
   };
 }
