@@ -191,6 +191,7 @@ const hub: HubWorker = {
       observe,
       closeGateway,
       schedule: async (more) => session.schedule(more),
+      inject: async (action) => session.inject(action),
       endReplay: () => session.endReplay(),
       async openGateway(offer, tell) {
         if (!topology.door || options.refusesClients === true) {

@@ -24,6 +24,8 @@ const KEYS = [
   'rounds',
   'lang',
   'replaces',
+  'score',
+  'speed',
 ];
 export const MACHINE_KEYS = [
   'controlPlanes',
@@ -45,6 +47,8 @@ export interface FrontMatter {
   readonly length: number;
   /** The line of each key. */
   readonly lines: ReadonlyMap<string, number>;
+  /** Reads a key that the header doesn't have. */
+  field<T>(key: string, fallback: T, read: (text: string) => T): T;
 }
 
 /** `src/lessons/50-silent-machine.md` gives `silent-machine`. */
@@ -93,7 +97,7 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
     part: field('part', '', String),
     learned: field('learned', '', String),
     minutes: field('minutes', 5, wholeNumber(1, 180)),
-    kind: field('kind', 'lesson', oneOf(['lesson', 'exercise', 'start'])),
+    kind: field('kind', 'lesson', oneOf(['lesson', 'exercise', 'start', 'experiment'])),
     seed: field('seed', 1, wholeNumber(0, MAX_SEED)),
     machines: field('machines', {}, machinesOf),
     view: field('view', 'machines', oneOf(['machines', 'apps', 'calls'])),
@@ -105,7 +109,7 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
   if (header.tray && header.machines['bare'] !== true)
     mistakes.push({ line: fields.get('tray')?.line ?? 1, message: 'the tray needs "machines: bare=true"' });
   if (end >= 0 && header.title === '') mistakes.push({ line: start + 1, message: 'the title is missing' });
-  return { header, length: end + 1, lines: new Map([...fields].map(([key, { line }]) => [key, line])) };
+  return { header, field, length: end + 1, lines: new Map([...fields].map(([key, { line }]) => [key, line])) };
 }
 
 export const oneOf =
@@ -116,7 +120,7 @@ export const oneOf =
     return found;
   };
 
-const wholeNumber =
+export const wholeNumber =
   (least: number, most: number) =>
   (text: string): number => {
     if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
@@ -142,7 +146,7 @@ function parseScalar(text: string): number | boolean | string {
 }
 
 /** `controlPlanes=1 workers=2 cloud=true` */
-function machinesOf(text: string): JsonObject {
+export function machinesOf(text: string): JsonObject {
   const pairs = text.split(/[\s,]+/).map((word) => {
     const [key = '', value = ''] = word.split('=');
     if (!MACHINE_KEYS.includes(key) || value === '')

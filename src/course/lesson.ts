@@ -30,9 +30,9 @@ export interface Header {
   readonly minutes: number;
   /**
    * In an exercise, the cluster starts broken, and Why? stays hidden until the learner asks. A start has no steps, because students follow
-   * their teacher's own lab sheet.
+   * their teacher's own lab sheet. An experiment has variants instead of steps.
    */
-  readonly kind: 'lesson' | 'exercise' | 'start';
+  readonly kind: 'lesson' | 'exercise' | 'start' | 'experiment';
   readonly seed: number;
   /** The parts of the topology that differ from the default. */
   readonly machines: JsonObject;

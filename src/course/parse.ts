@@ -8,7 +8,7 @@ import { MINUTE } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
 import { blocksOf, START_BLOCKS, statementsOf, textOfRows, type Block } from './blocks.ts';
 import { isSurvival } from './drill-goal.ts';
-import { MAX_WORKERS, readFrontMatter } from './header.ts';
+import { MAX_WORKERS, readFrontMatter, type FrontMatter } from './header.ts';
 import { LESSON_FORMAT, type Lesson, type Mistake, type Script, type Step } from './lesson.ts';
 import { readScript } from './parse-script.ts';
 import { readStep } from './parse-step.ts';
@@ -41,9 +41,27 @@ export function parseLesson(text: string): Parsed {
 }
 
 function readLesson(reader: Reader, lines: readonly string[]): Lesson {
-  const { header, length, lines: places } = readFrontMatter(lines, reader.mistakes);
+  const front = readFrontMatter(lines, reader.mistakes);
+  const { header, length, lines: places } = front;
   reader.isStrict = header.format === LESSON_FORMAT;
   const blocks = blocksOf(lines, length, reader.mistakes);
+  const start = readStart(reader, front, blocks);
+  const { files, setup } = start;
+  const steps = groupSteps(reader, blocks).map((own, i) => readStep(reader, own, i, header.kind === 'exercise'));
+  reader.filled({ line: places.get('learned') ?? 1, text: header.learned });
+  if (header.kind !== 'start' && steps.length === 0) reader.fail(length || 1, 'the lesson has no text');
+  if (header.kind === 'start' && steps[0]) reader.fail(steps[0].line, 'a start has no steps, so write "kind: lesson"');
+  if (reader.time > MAX_TIME) reader.fail(1, `the total wait time must not exceed ${MAX_TIME / MINUTE} minutes`);
+  if (header.rounds > 0 && !files.some(({ path }) => path === 'shop.yaml'))
+    reader.fail(places.get('rounds') ?? 1, `rounds need the builder's "file shop.yaml"`);
+  steps.push(...roundSteps(header.rounds));
+  checkSuspects(reader, setup, steps);
+  checkSurvivals(reader, steps);
+  return { ...start, steps };
+}
+
+/** The blocks that prepare a cluster. Lessons and experiments have the same ones. */
+export function readStart(reader: Reader, { header, lines: places }: FrontMatter, blocks: readonly Block[]): Lesson {
   const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
   const recorded = readRecording(reader, all('recording'));
   const recording =
@@ -56,17 +74,7 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   const files = [...readFolder(reader, all('files')), ...all('file').map((block, i) => readFile(reader, block, i))];
   const drill = readDrill(reader, all('drill'));
   const setup = all('setup').flatMap((block) => readScript(reader, block));
-  const steps = groupSteps(reader, blocks).map((own, i) => readStep(reader, own, i, header.kind === 'exercise'));
-  reader.filled({ line: places.get('learned') ?? 1, text: header.learned });
-  if (header.kind !== 'start' && steps.length === 0) reader.fail(length || 1, 'the lesson has no text');
-  if (header.kind === 'start' && steps[0]) reader.fail(steps[0].line, 'a start has no steps, so write "kind: lesson"');
-  if (reader.time > MAX_TIME) reader.fail(1, `the total wait time must not exceed ${MAX_TIME / MINUTE} minutes`);
-  if (header.rounds > 0 && !files.some(({ path }) => path === 'shop.yaml'))
-    reader.fail(places.get('rounds') ?? 1, `rounds need the builder's "file shop.yaml"`);
-  steps.push(...roundSteps(header.rounds));
-  checkSuspects(reader, setup, steps);
-  checkSurvivals(reader, steps);
-  return { ...header, ...(recording && { seed: recording.seed }), recording, vary, files, drill, setup, steps };
+  return { ...header, ...(recording && { seed: recording.seed }), recording, vary, files, drill, setup, steps: [] };
 }
 
 /** A heading starts a step. Blocks before the first text belong to the first step. */

@@ -36,7 +36,7 @@ const FIRST_POLL_DELAY = 100 * MILLISECOND;
 const MAX_QUOTED = 400;
 
 /** Runs commands one after another in one terminal. */
-class Interpreter {
+export class Interpreter {
   readonly #judge: Judge;
   readonly #driver: Driver;
   readonly #session: number;
@@ -149,6 +149,14 @@ export async function runScript(script: Script, judge: Judge, driver: Driver, se
   for (const command of script) await interpreter.run(command);
 }
 
+/** Waits until a new cluster is ready for its first command. */
+export function bootScript(machines: Lesson['machines']): Script {
+  const { workers, controlPlanes, controlPlaneNodes, bare, empty } = parseTopology(machines);
+  const text = `ready-nodes ${workers + (controlPlaneNodes ? controlPlanes : 0)}`;
+  const ready: Wait = { kind: 'wait', line: 1, text, lasts: 0, within: MAX_BOOT, every: 2 * SECOND };
+  return [...(bare || empty ? [] : [ready]), { kind: 'run', line: 1, duration: SETTLE }];
+}
+
 /** Waits for the cluster, runs the set-up and opens the first step. Throws ScriptError. */
 export async function prepare(
   lesson: Lesson,
@@ -157,12 +165,7 @@ export async function prepare(
   onProgress?: (done: number, total: number) => void,
 ): Promise<Start> {
   const interpreter = new Interpreter(judge, driver, SETUP_SESSION);
-  if (lesson.recording === undefined) {
-    const { workers, controlPlanes, controlPlaneNodes, bare, empty } = parseTopology(lesson.machines);
-    const text = `ready-nodes ${workers + (controlPlaneNodes ? controlPlanes : 0)}`;
-    if (!bare && !empty) await interpreter.wait({ line: 1, text, lasts: 0, within: MAX_BOOT, every: 2 * SECOND });
-    await driver.runTo(driver.now() + SETTLE);
-  }
+  if (lesson.recording === undefined) for (const command of bootScript(lesson.machines)) await interpreter.run(command);
   for (const file of lesson.files) await interpreter.write(file);
   for (const [i, command] of lesson.setup.entries()) {
     onProgress?.(i + 1, lesson.setup.length + 1);

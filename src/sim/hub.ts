@@ -201,6 +201,11 @@ class Hub implements HubSession {
     this.#poke();
   }
 
+  inject(action: InputAction): void {
+    if (action.kind === 'fault') checkFault(this.#kernel.world, this.#kernel.faults, action.command);
+    this.#kernel.addInput({ ...action, at: this.#kernel.horizon });
+  }
+
   rerun(placement: Placement): Rerun {
     return new Rerun(this.#kernel, { ...this.#options, placement });
   }

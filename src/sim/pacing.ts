@@ -22,14 +22,14 @@ export function createWallClock(turn: () => Promise<void>): WallClock {
 
 /** The target of virtual time: a number of virtual seconds per wall second since the anchor. */
 export class Pace {
-  readonly #clock: WallClock;
+  readonly #clock: Pick<WallClock, 'now'>;
   readonly #realTime: (() => number) | undefined;
   #speed = 1;
   #wall = 0;
   #virtual = 0;
 
   /** At speed 1, the target is never before `realTime`. */
-  constructor(clock: WallClock, realTime?: () => number) {
+  constructor(clock: Pick<WallClock, 'now'>, realTime?: () => number) {
     this.#clock = clock;
     this.#realTime = realTime;
   }

@@ -2,7 +2,7 @@ import type { Choices, JsonObject, Micros } from './env.ts';
 import type { WallClock } from './pacing.ts';
 import type { Placement } from './placement/placement.ts';
 import type { Rerun } from './placement/rerun.ts';
-import type { Input, Machines, Session } from './session.ts';
+import type { Input, InputAction, Machines, Session } from './session.ts';
 
 export interface SessionOptions {
   readonly seed: number;
@@ -37,6 +37,8 @@ export interface HubSession extends Session {
   endReplay(): Promise<void>;
   /** Adds recorded inputs. Throws if the run has passed the time of one. */
   schedule(inputs: readonly Input[]): void;
+  /** Adds an input at the present time of a paused run, without advancing it. Throws if it is an invalid fault. */
+  inject(action: InputAction): void;
   /** Repeats the run on another placement. */
   rerun(placement: Placement): Rerun;
   /** An estimate of the run's memory in bytes. It visits every file, so call it sparingly. */

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { SECOND } from '../../sim/env.ts';
 import type { BranchId } from '../../sim/session.ts';
-import { firstNoticed, measure, type Measures, type Recorded, type Span } from '../session/branches/measures.ts';
+import { firstNoticed, measure, type Measures, type Recorded, type Span } from '../../observe/selectors/measures.ts';
 import { duration, instant, thousands } from '../../observe/selectors/time-text.ts';
 import css from './compare.module.css';
 

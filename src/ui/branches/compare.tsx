@@ -5,7 +5,7 @@ import { onEscape } from '../commands/keyboard.ts';
 import app from '../widgets/app.module.css';
 import parts from '../widgets/parts.module.css';
 import { differences } from './differences.ts';
-import { spanOf, type Span } from '../session/branches/measures.ts';
+import { spanOf, type Span } from '../../observe/selectors/measures.ts';
 import { duration, instant } from '../../observe/selectors/time-text.ts';
 import { scaleOf } from '../timeline/timeline-lanes.ts';
 import type { Branch } from '../session/branches/branch.ts';

@@ -6,7 +6,7 @@ import { keyOf } from '../homework/student-work.ts';
 import { useOfflineCopy } from '../saved-work/offline.ts';
 import { messageOf } from '../session/messages.ts';
 import { optionsOf } from '../session/options.ts';
-import type { Page } from '../session/page.ts';
+import { pauseRun, type Page } from '../session/page.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
 import { AttemptStorage, savedAttempt } from './attempt-storage.ts';
 import { drawOf, parseAttempt, practicePaper, tasksOf, type Paper } from './attempt.ts';
@@ -112,14 +112,4 @@ function show(exam: Exam, offer: Paper | undefined, previousUrl: string): void {
   home.state.setState({
     screen: { View: (props) => createElement(ExamScreen, { ...props, exam, leave }), onNavigate },
   });
-}
-
-/** Returns the function that resumes it. */
-function pauseRun(home: Page): () => void {
-  const { run } = home.state.getState();
-  run?.view.getState().set({ dialog: undefined });
-  const { session, isReadOnly } = run?.state.getState() ?? {};
-  if (isReadOnly || !run?.trace.getState().live.status.running) return () => undefined;
-  void session?.pause();
-  return () => void session?.resume();
 }

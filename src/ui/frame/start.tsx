@@ -75,7 +75,7 @@ export function Root({ page, children }: { readonly page: Page; readonly childre
 
 const MemoryDialog = late(async () => (await import('./memory-dialog.tsx')).MemoryDialog);
 
-function MemoryNotice({ isOwnRun }: { readonly isOwnRun: boolean }): ReactNode {
+export function MemoryNotice({ isOwnRun }: { readonly isOwnRun: boolean }): ReactNode {
   const warning = useRunState((state) => state.memoryWarning);
   return (
     warning && (
@@ -113,6 +113,8 @@ async function openAddress(page: Page, previousUrl?: string): Promise<void> {
     if (words.has('mystery')) return await (await import('../mystery/open-mystery.ts')).openMystery(page, words);
     if (words.has('exam'))
       return await (await import('../exam/open-exam.ts')).openExamAddress(page, words, previousUrl);
+    if (words.has('experiment'))
+      return await (await import('../experiment/open-experiment.ts')).openExperimentAddress(page, words, previousUrl);
     const drill = words.get('drill');
     if (drill !== null) {
       void import('../drill/open-drill.ts').then(({ openDrillAddress }) => openDrillAddress(page, drill));

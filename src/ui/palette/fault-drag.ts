@@ -3,6 +3,7 @@ import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { aimAt, type Aim } from '../../explain/faults/aim.ts';
 import { acceptedBy } from '../../sim/faults/index.ts';
 import type { Run } from '../session/run.ts';
+import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { targetId, type Drag, type ViewState } from '../stores/view-store.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
@@ -52,14 +53,27 @@ export function applyFault(run: Run, name: string, target: Target | undefined): 
   const fault = faultKind(name);
   if (fault === undefined) return;
   const missed: Aim = { reason: `Nothing is there. ${fault.label} needs ${acceptedIn(run.view.getState(), fault)}.` };
-  const { world } = run.trace.getState().model;
+  const holder = target === undefined ? run : holderOf(run, target);
+  const { world } = holder.trace.getState().model;
   const aim = target === undefined ? missed : aimAt(world, fault, victimOf(fault, target));
   if (aim.command === undefined) {
     run.view.getState().set({ said: shownNames(aim.reason), toast: { text: shownNames(aim.reason), bad: true } });
     return;
   }
   disarm(run);
-  void run.control.fault(aim.command);
+  void holder.control.fault(aim.command);
+}
+
+/** In an experiment, a Pod or an object may exist in only one of the clusters. */
+function holderOf(run: Run, target: Target): Run {
+  const holds = ({ trace }: Run): boolean => {
+    const { world } = trace.getState().model;
+    if (target.kind === 'pod') return podsOf(world).some(({ uid }) => uid === target.uid);
+    return target.kind === 'object'
+      ? world.objects.has(target.key)
+      : 'host' in target && world.machines.has(target.host);
+  };
+  return run.peers?.find(holds) ?? run;
 }
 
 /** Moves a fault to a point of the screen. The topmost target there accepts or refuses it, so it never hits what lies below. */
@@ -87,7 +101,7 @@ function verdictOn(run: Run, name: string, pointedAt: Target): Pick<Drag, 'over'
 }
 
 function accepts(run: Run, fault: FaultKind, target: Target): boolean {
-  return aimAt(run.trace.getState().model.world, fault, target).command !== undefined;
+  return aimAt(holderOf(run, target).trace.getState().model.world, fault, target).command !== undefined;
 }
 
 /** The fault affects this element's own target and not its machine. */

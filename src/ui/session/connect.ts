@@ -16,6 +16,7 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub & { termina
         session: localSession(asRemote<Session>(run.session)),
         observe: () => run.observe(),
         schedule: (inputs) => run.schedule(inputs),
+        inject: (action) => run.inject(action),
         closeGateway: () => run.closeGateway(),
         endReplay: () => run.endReplay(),
         openGateway: (offer, tell) => run.openGateway(offer, proxy(tell)),

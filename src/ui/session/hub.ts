@@ -1,6 +1,6 @@
 import type { JsonObject, Micros } from '../../sim/env.ts';
 import type { WorkersState } from '../../sim/placement/relay.ts';
-import type { Input, PlacementName, Recording, Session, SessionStatus } from '../../sim/session.ts';
+import type { Input, InputAction, PlacementName, Recording, Session, SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { GatewayOffer, GatewayLinkState } from './gateway.ts';
 
@@ -62,6 +62,8 @@ export interface HubRun {
   observe(): Promise<void>;
   /** Adds inputs that have their times already. The run must not have passed them. */
   schedule(inputs: readonly Input[]): Promise<void>;
+  /** Adds an input at the present time of a paused run, without advancing it. Rejects an invalid fault. */
+  inject(action: InputAction): Promise<void>;
   /** Ends the replay at the present moment, and pauses the run. */
   endReplay(): Promise<void>;
   /** Ends the run and its workers. */

@@ -84,3 +84,13 @@ export function createPage(hub: Hub | undefined, offer: GatewayOffer | undefined
     takeGateway: () => void hub?.takeGateway(),
   };
 }
+
+/** Pauses the page's run while a screen covers it. Returns the function that resumes it. */
+export function pauseRun(home: Page): () => void {
+  const { run } = home.state.getState();
+  run?.view.getState().set({ dialog: undefined });
+  const { session, isReadOnly } = run?.state.getState() ?? {};
+  if (isReadOnly || !run?.trace.getState().live.status.running) return () => undefined;
+  void session?.pause();
+  return () => void session?.resume();
+}

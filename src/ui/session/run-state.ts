@@ -5,7 +5,7 @@ import type { ReplayMatch } from '../../observe/story/compare.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { WorkersState } from '../../sim/placement/relay.ts';
-import type { Session } from '../../sim/session.ts';
+import type { Session, SessionStatus } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { machinesAfter } from '../stores/machines-after.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
@@ -29,6 +29,8 @@ export interface RunState {
   readonly arriving?: Arriving | undefined;
   /** Somebody else drives the run. Each action starts a branch, as in the past. */
   readonly isReadOnly?: boolean;
+  /** The run follows a clock that it shares with others. Its own session is paused between that clock's steps. */
+  readonly sharedPace?: Pick<SessionStatus, 'running' | 'speed'>;
   readonly failure?: Failure;
   /** A recording is playing. Users can act after its end. */
   readonly replaying: boolean;

@@ -35,6 +35,8 @@ export interface Run extends RunStores {
   /** Listeners for the output of the laptop's dashboard process. */
   readonly dashboard: Set<(text: string) => void>;
   readonly listeners: Set<TraceListener>;
+  /** The runs that are shown side by side with this one, and take its actions too. */
+  peers?: readonly Run[];
   /** The run that takes an action of the user. In the past, it is a new branch. Undefined: the action is refused. */
   acting: (action: InputAction) => Run | undefined;
 }

@@ -61,7 +61,7 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     // A replay names its failure in its verdict.
     if (status.error !== undefined && !run.state.getState().replaying)
       run.state.setState({ failure: { ...STOPPED, detail: status.error } });
-    pump.take(batch, status);
+    pump.take(batch, { ...status, ...run.state.getState().sharedPace });
     collect(batch.length);
     await pump.drained();
     for (const listener of run.listeners) guard(listener.part ?? A_PART, () => listener.reached(status.now));

@@ -13,7 +13,7 @@ import { bytesOf, sweep, SWEEP_BYTES } from './budgets.ts';
 import { belongsInJournal, foldWorld, type Slice } from '../../observe/model/fold-world.ts';
 import { createHistory, foldHistory, type History } from '../../observe/model/history.ts';
 import { createJournal, record, type Journal } from './journal.ts';
-import { createPhaseLane, samplePhases, type PhaseLane } from './phase-lane.ts';
+import { createPhaseLane, samplePhases, type PhaseLane } from '../../observe/model/phase-lane.ts';
 import { push } from '../../observe/model/ring.ts';
 import { createWorld, type World } from '../../observe/model/world.ts';
 import { withShownNames } from '../../observe/model/shown-names.ts';

@@ -27,11 +27,11 @@ export function emptyRun(relative: Run, recording: Recording): BranchRun {
 }
 
 /** A run that is the same as `parent` before `at`. It shows that moment at once. */
-export function forkRun(parent: Run, recording: Recording, at: Micros): BranchRun {
+export function forkRun(parent: Run, recording: Recording, at: Micros, view = parent.view): BranchRun {
   const { model: whole } = parent.trace.getState().live;
   const cut = cutBefore(whole, at);
   const before = cut > 0 ? modelBefore(whole, cut) : undefined;
-  const run = runLike(parent, recording, before?.model);
+  const run = runLike(parent, recording, before?.model, view);
   for (const mark of parent.work.marks) if (mark.at <= at) run.work.marks.push(mark);
   run.work.setUpUntil = Math.min(at - 1, parent.work.setUpUntil);
   run.state.setState({ pileEmptyings: parent.state.getState().pileEmptyings.filter((emptying) => emptying.at <= at) });
@@ -43,11 +43,11 @@ export function forkRun(parent: Run, recording: Recording, at: Micros): BranchRu
   return { run, route: { recording, cut, catchUp: before.catchUp } };
 }
 
-function runLike(relative: Run, recording: Recording, model?: Model): Run {
+function runLike(relative: Run, recording: Recording, model?: Model, view = relative.view): Run {
   const { state, isOwn, origin } = relative.work;
   const { files, drafts, title } = state.getState();
   const earlier = { files, drafts, title, isOwn, origin };
-  const run = createRun({ ...relative.options, recording }, undefined, earlier, { view: relative.view, model });
+  const run = createRun({ ...relative.options, recording }, undefined, earlier, { view, model });
   run.terminals.typed = relative.terminals.typed;
   run.state.setState({ replaying: false });
   return run;

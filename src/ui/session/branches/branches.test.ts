@@ -84,6 +84,7 @@ function emptyHub(): Pick<HubWorker, 'open'> & { runs: number } {
       return {
         ...{ session, observe: nothing, endReplay: nothing, openGateway: nothing, closeGateway: nothing },
         schedule: async (more) => session.schedule(more),
+        inject: async (action) => session.inject(action),
         close: () => session.stop().then(() => void this.runs--),
       };
     },

@@ -1,9 +1,9 @@
 // The figures by which two branches are compared. All of them cover the same span of time.
-import type { Micros } from '../../../sim/env.ts';
-import type { Input } from '../../../sim/session.ts';
-import { countOfVisit, WRITE_BUCKET, type History, type VisitCount } from '../../../observe/model/history.ts';
-import { RECOVERY } from '../../../observe/notices/visits-fail.ts';
-import type { PhaseLane, PhaseSample } from '../../stores/phase-lane.ts';
+import type { Micros } from '../../sim/env.ts';
+import type { Input } from '../../sim/session.ts';
+import { countOfVisit, WRITE_BUCKET, type History, type VisitCount } from '../model/history.ts';
+import { RECOVERY } from '../notices/visits-fail.ts';
+import type { PhaseLane, PhaseSample } from '../model/phase-lane.ts';
 
 export interface Span {
   readonly from: Micros;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { SECOND } from '../../../sim/env.ts';
-import type { Input } from '../../../sim/session.ts';
-import type { TraceNote } from '../../../sim/trace.ts';
-import { createModel, foldEvent, type Model } from '../../stores/trace-store.ts';
+import { SECOND } from '../../sim/env.ts';
+import type { Input } from '../../sim/session.ts';
+import type { TraceNote } from '../../sim/trace.ts';
+import { createModel, foldEvent, type Model } from '../../ui/stores/trace-store.ts';
 import { firstNoticed, measure, spanOf } from './measures.ts';
 
 const SPAN = { from: 10 * SECOND, until: 100 * SECOND };

@@ -1,6 +1,6 @@
 import type { Micros } from '../../sim/env.ts';
-import { podsOf, type PodShape } from '../../observe/model/pods.ts';
-import type { World } from '../../observe/model/world.ts';
+import { podsOf, type PodShape } from './pods.ts';
+import type { World } from './world.ts';
 
 /** Numbers of pods by shape, sampled in virtual time. */
 export interface PhaseLane {

@@ -1,0 +1,27 @@
+import { pathText, type Path } from '../../lib/field-path.ts';
+import { isObject, type Json } from '../../lib/json.ts';
+import type { DifferenceLine } from './experiment.ts';
+
+/** A changed field as a few short lines of YAML. Undefined: the field is absent, or its earlier value isn't known. */
+export function linesOfField(path: Path, before: Json | undefined, after: Json | undefined): DifferenceLine[] {
+  const key = pathText(path.slice(path.findLastIndex((step) => typeof step === 'string')));
+  if (before === undefined && after === undefined) return [{ kind: 'removed', text: key }];
+  return [
+    ...yamlLines(key, before).map((text) => ({ kind: 'removed', text }) as const),
+    ...yamlLines(key, after).map((text) => ({ kind: 'added', text }) as const),
+  ];
+}
+
+function yamlLines(key: string, value: Json | undefined): string[] {
+  if (value === undefined) return [];
+  if (Array.isArray(value)) return [`${key}:`, ...value.map((item) => `- ${flowText(item)}`)];
+  if (!isObject(value)) return [`${key}: ${flowText(value)}`];
+  return [`${key}:`, ...Object.entries(value).map(([name, field]) => `  ${name}: ${flowText(field as Json)}`)];
+}
+
+function flowText(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
+  if (!isObject(value)) return String(value);
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${flowText(field as Json)}`);
+  return `{${fields.join(', ')}}`;
+}

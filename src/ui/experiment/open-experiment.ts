@@ -1,0 +1,101 @@
+// Puts an experiment in front of the user's run, which is paused until they leave.
+import { createElement, type ComponentType } from 'react';
+import { create } from 'zustand';
+import type { Play, Source } from '../../course/experiment/play.ts';
+import { must } from '../../lib/assert.ts';
+import type { Recording } from '../../sim/session.ts';
+import { closeDrill } from '../drill/open-drill.ts';
+import { optionsOf, optionsOfRecording } from '../session/options.ts';
+import { pauseRun, type Page } from '../session/page.ts';
+import { optionsFromUrl } from '../share/share-link.ts';
+import { EXPERIMENTS } from '../examples/experiments.ts';
+import { Comparison, type ComparisonOptions } from './comparison.ts';
+import { ExperimentContext, type OpenExperiment } from './use-comparison.ts';
+
+export interface OpeningOptions extends ComparisonOptions {
+  /** The address that returns when the user leaves. Default: the present one. */
+  readonly previousUrl?: string | undefined;
+  /** Default: the whole page, with its bar. */
+  readonly Frame?: ComponentType;
+  /** Continues a column as an ordinary run. Default: it replaces the page's run. */
+  readonly continueWith?: (recording: Recording, index: number) => void;
+}
+
+/** The experiment that the page shows. */
+export const useOpenExperiment = create<OpenExperiment | undefined>()(() => undefined);
+
+let closeOpen: (() => void) | undefined;
+
+export const newPlay = (source: Source, seed = 1): Play => ({
+  source,
+  seed,
+  epoch: Date.now() * 1_000,
+  moves: [],
+  duration: 0,
+});
+
+/** Opens `#experiment=NAME`. Throws if the address is invalid. */
+export async function openExperimentAddress(home: Page, words: URLSearchParams, previousUrl = ''): Promise<void> {
+  const name = words.get('experiment');
+  const entry = EXPERIMENTS.find((known) => known.name === name);
+  if (entry === undefined)
+    throw new Error(`experiment must be one of ${EXPERIMENTS.map((known) => known.name).join(', ')}: got ${name}`);
+  const seed = words.has('seed') ? optionsFromUrl(`seed=${words.get('seed')}`, false).seed : entry.seed;
+  await openExperiment(home, newPlay({ kind: 'file', name: entry.name, text: await entry.load() }, seed), {
+    previousUrl,
+  });
+}
+
+/** Throws if the experiment's file has a mistake. */
+export async function openExperiment(home: Page, play: Play, options: OpeningOptions = {}): Promise<OpenExperiment> {
+  const { previousUrl = location.href, continueWith = (recording: Recording) => continueAlone(home, recording) } =
+    options;
+  // The clusters boot while the screen's code loads.
+  const comparison = new Comparison(must(home.hub), play, options);
+  const Frame = options.Frame ?? (await import('../frame/experiment-page.tsx')).ExperimentPage;
+  closeOpen?.();
+  closeDrill();
+  const resumeRun = pauseRun(home);
+  const close = (): void => {
+    closeOpen = undefined;
+    unsubscribe();
+    comparison.close();
+    home.state.setState({ screen: undefined });
+    useOpenExperiment.setState(undefined, true);
+  };
+  // A dialog of the screen has opened an example or a lesson.
+  const unsubscribe = home.state.subscribe((now, before) => now.opened !== before.opened && close());
+  const open: OpenExperiment = {
+    comparison,
+    leave() {
+      close();
+      resumeRun();
+      const { run } = home.state.getState();
+      history.replaceState(null, '', run && !/[#&]experiment=/.test(previousUrl) ? previousUrl : '#seed=1');
+      if (run === undefined) void home.open(optionsOf(1, {}, home.hasGateway));
+    },
+    openCluster(index) {
+      const recording = comparison.state.getState().columns[index]?.run.work.recording();
+      if (recording === undefined) return;
+      close();
+      if (/[#&]experiment=/.test(location.hash)) history.replaceState(null, '', location.pathname + location.search);
+      continueWith(recording, index);
+    },
+  };
+  const onNavigate = (): boolean => {
+    const isLink = location.hash.includes('=');
+    if (isLink) close();
+    else open.leave();
+    return isLink;
+  };
+  closeOpen = close;
+  useOpenExperiment.setState(open, true);
+  const View = () => createElement(ExperimentContext, { value: open }, createElement(Frame));
+  home.state.setState({ screen: { View, onNavigate } });
+  return open;
+}
+
+function continueAlone(home: Page, recording: Recording): void {
+  const note = 'This cluster now runs on its own.';
+  void home.open(optionsOfRecording(recording, home.hasGateway), { files: new Map(), drafts: new Map(), note });
+}
