@@ -34,7 +34,7 @@ function modelOf(...notes: readonly Timed[]): Model {
 test('a calm branch has no trouble, and trouble outside the span does not count', () => {
   const calm = modelOf(visit(5, 503), write(6, 500), visit(20, 200), visit(100, 503), role(101, 'cp-1', 1, 'follower'));
   expect(measure(calm, SPAN)).toEqual({
-    ...{ visits: 1, failedVisits: 0, slowVisits: 0, leaderless: 0 },
+    ...{ visits: 1, failedVisits: 0, slowVisits: 0, latency: SECOND, leaderless: 0 },
     ...{ podTimeNotReady: 0, wellAfter: 0, refusedWrites: 0 },
   });
 });
@@ -56,7 +56,7 @@ test('the figures add up, and all is well after the last trouble', () => {
     { at: 25 * SECOND, counts: { ...NONE, running: 3 } },
   ];
   expect(measure(model, SPAN)).toEqual({
-    ...{ visits: 4, failedVisits: 2, slowVisits: 0, leaderless: 5 * SECOND },
+    ...{ visits: 4, failedVisits: 2, slowVisits: 0, latency: Infinity, leaderless: 5 * SECOND },
     ...{ podTimeNotReady: 20 * SECOND, wellAfter: 20 * SECOND, refusedWrites: 2 },
   });
 });
@@ -74,6 +74,18 @@ test('visits count once, also when the page keeps only the newest of them', () =
   const model = modelOf(...visits);
   expect(model.history.answers.dropped).toBeGreaterThan(0);
   expect(measure(model, SPAN)).toMatchObject({ visits: 30_000, failedVisits: 10_000 });
+});
+
+test('latency covers the requests that the page no longer keeps, and a quick failure does not lower it', () => {
+  const run = (status: number, took: number): Model =>
+    modelOf(
+      ...Array.from({ length: 30_000 }, (_, i) =>
+        visit(10 + i * 0.003, ...(i < 3_000 ? ([status, took] as const) : ([200, 5_000] as const))),
+      ),
+    );
+  expect(measure(run(200, 800_000), SPAN).latency).toBe(800_000);
+  expect(measure(run(503, 1_000), SPAN).latency).toBe(Infinity);
+  expect(measure(modelOf(), SPAN).latency).toBeUndefined();
 });
 
 test('a visitor notices the first failure that only one branch has', () => {

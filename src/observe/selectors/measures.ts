@@ -1,9 +1,13 @@
 // The figures by which two branches are compared. All of them cover the same span of time.
-import type { Micros } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Input } from '../../sim/session.ts';
 import { countOfVisit, WRITE_BUCKET, type History, type VisitCount } from '../model/history.ts';
 import { RECOVERY } from '../notices/visits-fail.ts';
 import type { PhaseLane, PhaseSample } from '../model/phase-lane.ts';
+import { between } from '../model/ring.ts';
+import { VISITORS } from '../series/choice.ts';
+import type { Series } from '../series/series.ts';
+import { averageOf, percentile } from '../series/track.ts';
 
 export interface Span {
   readonly from: Micros;
@@ -13,12 +17,15 @@ export interface Span {
 export interface Recorded {
   readonly history: Pick<History, 'visits' | 'answers' | 'elections' | 'refusals'>;
   readonly phases: Pick<PhaseLane, 'samples'>;
+  readonly series: Pick<Series, 'tracks'>;
 }
 
 export interface Measures {
   readonly visits: number;
   readonly failedVisits: number;
   readonly slowVisits: number;
+  /** The p95 of the time that visitors waited, as in Metrics. Infinity: over 5% failed. Undefined: there were no requests. */
+  readonly latency: Micros | undefined;
   readonly leaderless: Micros;
   /** The sum of the times for which pods were not Ready. */
   readonly podTimeNotReady: Micros;
@@ -46,7 +53,7 @@ export function isSame(a: Input | undefined, b: Input | undefined): boolean {
 
 const contentOf = (input: Input): string => JSON.stringify(input, Object.keys(input).sort());
 
-export function measure({ history, phases }: Recorded, span: Span): Measures {
+export function measure({ history, phases, series }: Recorded, span: Span): Measures {
   const visits = visitsIn(history, span);
   const leaderless = gapsOf(history.elections.items, span);
   const notReady = notReadyIn(phases.samples, span);
@@ -57,11 +64,21 @@ export function measure({ history, phases }: Recorded, span: Span): Measures {
     visits: sum(visits.map(({ answered, failed }) => answered + failed)),
     failedVisits: sum(visits.map(({ failed }) => failed)),
     slowVisits: sum(visits.map(({ slow }) => slow)),
+    latency: latencyIn(series, span),
     leaderless: sum(leaderless.map(({ from, until }) => until - from)),
     podTimeNotReady: sum(notReady.map(({ from, until, pods }) => (until - from) * pods)),
     wellAfter: visits.at(-1)?.rejected || goesOn(visits) || ends.includes(span.until) ? undefined : last - span.from,
-    refusedWrites: history.refusals.items.filter(({ at }) => at >= span.from && at < span.until).length,
+    refusedWrites: between(history.refusals, span.from, span.until - 1).length,
   };
+}
+
+/** The history drops old requests, but the series keeps a histogram of each whole second. */
+function latencyIn({ tracks }: Recorded['series'], { from, until }: Span): Micros | undefined {
+  const rates = averageOf(tracks.get(VISITORS) ?? [], from, until - (until % SECOND));
+  if (rates === undefined) return undefined;
+  const total = sum(['served', 'slow', 'rejected', 'failed'].map((result) => rates.get(result) ?? 0));
+  // A refused connection fails at once, which must not count as a fast response.
+  return (rates.get('failed') ?? 0) > 0.05 * total ? Infinity : percentile(rates, 'time', 95);
 }
 
 /** A trouble that hits only some visits has pauses. It is over when a pause is longer than those between its last visits. */
@@ -101,15 +118,14 @@ interface Visits extends VisitCount {
 function visitsIn({ visits, answers }: Recorded['history'], { from, until }: Span): Visits[] {
   const oldest = answers.items[0]?.at ?? 0;
   const exactFrom = answers.dropped === 0 ? 0 : (Math.floor(oldest / WRITE_BUCKET) + 1) * WRITE_BUCKET;
-  const counted = [...visits].map(([bucket, count]) => ({ at: bucket * WRITE_BUCKET, ...count }));
-  const exact = answers.items.map((answer) => ({
-    at: answer.at,
-    took: answer.took,
-    ...countOfVisit(answer),
-  }));
-  return [...counted.filter(({ at }) => at < exactFrom), ...exact.filter(({ at }) => at >= exactFrom)].filter(
-    ({ at }) => at >= from && at < until,
-  );
+  const found: Visits[] = [];
+  for (const [bucket, count] of visits) {
+    const at = bucket * WRITE_BUCKET;
+    if (at >= from && at < Math.min(exactFrom, until)) found.push({ at, ...count });
+  }
+  for (const answer of between(answers, Math.max(from, exactFrom), until - 1))
+    found.push(Object.assign(countOfVisit(answer), { at: answer.at, took: answer.took }));
+  return found;
 }
 
 /** The parts of a span that no term of a leader covers. */
