@@ -26,6 +26,7 @@ const KEYS = [
   'replaces',
   'score',
   'speed',
+  'lessons',
 ];
 export const MACHINE_KEYS = [
   'controlPlanes',
@@ -103,6 +104,7 @@ export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): 
     view: field('view', 'machines', oneOf(['machines', 'apps', 'calls'])),
     tray: field('tray', 'false', oneOf(['true', 'false'])) === 'true',
     rounds: field('rounds', 0, wholeNumber(0, MAX_ROUNDS)),
+    lessons: field<readonly string[]>('lessons', [], (text) => text.split(/[\s,]+/)),
   };
   if (header.rounds > 0 && !header.tray)
     mistakes.push({ line: fields.get('rounds')?.line ?? 1, message: 'rounds need "tray: true"' });

@@ -41,6 +41,8 @@ export interface Header {
   readonly tray: boolean;
   /** How many of the builder's rounds follow the written steps. */
   readonly rounds: number;
+  /** The names of the lessons that offer this bundled experiment when they end. */
+  readonly lessons: readonly string[];
 }
 
 export interface Lesson extends Header {

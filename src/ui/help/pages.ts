@@ -71,7 +71,9 @@ export const SECTIONS: readonly HelpSection[] = [
   },
   {
     heading: 'Teaching',
-    pages: ['teaching', 'lab-sheets', 'single-file', 'class', 'homework', 'write-a-lesson'].map(manualPage),
+    pages: ['teaching', 'experiments', 'lab-sheets', 'single-file', 'class', 'homework', 'write-a-lesson'].map(
+      manualPage,
+    ),
   },
   { heading: 'Testing your manifests', pages: ['drills', 'images', 'real-clients'].map(manualPage) },
   { heading: 'Reference', pages: [...REFERENCE.map(manualPage), CHANGELOG] },

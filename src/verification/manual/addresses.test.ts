@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { readAddress } from '../../ui/embed/address.ts';
 import { exampleNamed } from '../../ui/examples/examples.ts';
+import { EXPERIMENTS } from '../../ui/examples/experiments.ts';
 import { loadAddress } from '../../ui/lessons/open-lesson.ts';
 import { recordingInLink } from '../../ui/share/run-link.ts';
 import { optionsFromUrl } from '../../ui/share/share-link.ts';
@@ -20,6 +21,7 @@ async function open(address: string): Promise<void> {
   if (url.pathname.endsWith('/embed.html')) await readAddress(url);
   if (words.has('lesson') || words.has('lesson-text')) await loadAddress(url.hash);
   if (words.has('example')) expect(exampleNamed(words.get('example') ?? '')).toBeDefined();
+  if (words.has('experiment')) expect(EXPERIMENTS.map(({ name }) => name)).toContain(words.get('experiment'));
   recordingInLink(words);
   optionsFromUrl(url.hash, false);
 }

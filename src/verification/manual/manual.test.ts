@@ -49,6 +49,7 @@ import { acceptedBy, faults, offeredFaults } from '../../sim/faults/index.ts';
 import { FILE_LIMITS } from '../../ui/files/user-files.ts';
 import { MAX_COLUMNS } from '../../ui/apps/columns.ts';
 import { EXAMPLES } from '../../ui/examples/examples.ts';
+import { EXPERIMENTS } from '../../ui/examples/experiments.ts';
 import { anchorOf } from '../../lib/markdown.ts';
 import { PAGES, SECTIONS } from '../../ui/help/pages.ts';
 import * as clone from '../../ui/session/clone.ts';
@@ -150,6 +151,7 @@ function parameters(): string {
       '[automatic](performance.md#threads)',
     ],
     ['`example`', 'the name of an [example](course.md#the-examples)', ''],
+    ['`experiment`', 'the name of an [experiment](experiments.md); combines with `seed`', ''],
     ['`mystery`', "the seed of an example's [mystery](faults.md#a-mystery)", ''],
     ['`tour`', '`architecture`: the [guided tour](cutaways.md#use-it-in-class)', ''],
     ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
@@ -198,6 +200,7 @@ const LISTS: Readonly<Record<string, () => string>> = {
   cka: () => curriculumList(CKA),
   ckad: () => curriculumList(CKAD),
   examples: () => EXAMPLES.map(({ name, title }) => `- ${code(name)}: ${title}`).join('\n'),
+  experiments: () => EXPERIMENTS.map(({ name, title }) => `- ${code(name)}: ${title}`).join('\n'),
   faults: () =>
     table([
       ['Fault', 'Name', 'Key', 'Target on the map', 'Effect'],
