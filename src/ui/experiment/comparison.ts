@@ -5,16 +5,20 @@ import { Lockstep } from '../../course/experiment/lockstep.ts';
 import type { Deed, Move, Play } from '../../course/experiment/play.ts';
 import { experimentOf, startsOf } from '../../course/experiment/source.ts';
 import { must } from '../../lib/assert.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import type { InputAction } from '../../sim/session.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { MAX_SKIP, nextNotice } from '../session/skip.ts';
+import { Terminals } from '../session/terminals.ts';
 import { worldAt } from '../stores/journal.ts';
 import { createViewStore, type ViewStore } from '../stores/view-store.ts';
 import { Closed, ColumnRun, type Origin } from './column.ts';
 import { SharedClock, type SharedPace } from './shared-clock.ts';
-import { sharePlayhead, shareSession } from './shared-controls.ts';
+import { controlsOf, sharePlayhead, shareSession } from './shared-controls.ts';
+import { freeSession, MergedTerminal } from './terminal.ts';
 
 export interface Column {
   readonly id: (typeof VARIANT_IDS)[number];
@@ -29,6 +33,8 @@ export interface Column {
 export interface ComparisonState {
   /** Undo replaces their runs. */
   readonly columns: readonly Column[];
+  /** The run for the bar, the faults and the terminal. It shows the first cluster that hasn't stopped, and acts on all. */
+  readonly controls: Run | undefined;
   /**
    * - `preparing`: the clusters are booting or repeating earlier moves, so there is nothing to read yet.
    * - `catching-up`: all results are known, but a cluster is still being replayed before the clock can go on.
@@ -63,6 +69,8 @@ interface Stand {
   readonly runs: readonly ColumnRun[];
   readonly lockstep: Lockstep;
   readonly clock: SharedClock;
+  /** The output of all clusters. */
+  readonly terminals: Terminals;
 }
 
 export class Comparison {
@@ -72,6 +80,7 @@ export class Comparison {
   readonly view: ViewStore = createViewStore();
   readonly state = createStore<ComparisonState>()(() => ({
     columns: [],
+    controls: undefined,
     phase: 'preparing',
     progress: 0,
     from: 0,
@@ -82,6 +91,8 @@ export class Comparison {
     guess: undefined,
     problem: undefined,
   }));
+  /** The terminal in which the user types. */
+  readonly session: number;
   readonly #hub: Hub;
   #opened: Play;
   #stand: Stand;
@@ -92,7 +103,8 @@ export class Comparison {
     this.options = options;
     this.#hub = hub;
     this.#opened = play;
-    this.view.getState().set({ mode: this.experiment.view });
+    this.session = freeSession(startsOf(this.experiment, play));
+    this.view.getState().set({ mode: this.experiment.view, session: this.session, sessions: [this.session] });
     this.#stand = this.#prepare(play);
   }
 
@@ -177,7 +189,21 @@ export class Comparison {
       at = lockstep.now;
       return lockstep.make(deed);
     });
+    if (deed.kind === 'input') this.#tellRefusals(deed.input);
+    if (clock.isWaiting && lockstep.live.some(({ refusal }) => refusal === undefined))
+      void clock.set({ running: true });
     return at;
+  }
+
+  #tellRefusals(input: InputAction): void {
+    const live = this.state.getState().columns.filter(({ failure }) => failure === undefined);
+    const ids = live.flatMap(({ id, refusal }) => (refusal === undefined ? id : []));
+    const refusal = shownNames(live.find(({ refusal }) => refusal !== undefined)?.refusal ?? '');
+    const { set, say } = this.view.getState();
+    if (ids.length === 0) set({ toast: { text: refusal, bad: true } });
+    else if (refusal !== '')
+      set({ toast: { text: `This only happened in ${ids.join(' and ')}: ${refusal}`, bad: true } });
+    else if (input.kind === 'fault') say(`In all clusters: ${shownNames(input.command)}`);
   }
 
   #prepare(play: Play): Stand {
@@ -190,10 +216,13 @@ export class Comparison {
       stepped: () => isCurrent() && this.#publish(stand),
       failed: (error) => error instanceof Closed || this.state.setState({ problem: messageOf(error) }),
     });
-    const stand: Stand = { runs, lockstep, clock };
+    const terminals = new Terminals(this.view);
+    const merged = new MergedTerminal(terminals, this.session, (i) => lockstep.lanes[i]?.failure === undefined);
+    const stand: Stand = { runs, lockstep, clock, terminals };
     for (const [i, { run }] of runs.entries()) {
       const lane = must(lockstep.lanes[i]);
       run.listeners.add({ part: 'The experiment', see: (event) => lane.see(event), reached: () => undefined });
+      run.listeners.add(merged.listener(lockstep.now));
     }
     sharePlayhead(runs.map(({ run }) => run));
     this.view.getState().set({ selected: undefined, armed: undefined, drag: undefined });
@@ -226,7 +255,7 @@ export class Comparison {
     this.state.setState({ phase: 'ready' });
   }
 
-  #publish({ runs, lockstep, clock }: Stand): void {
+  #publish({ runs, lockstep, clock, terminals }: Stand): void {
     const before = this.state.getState();
     const columns = runs.map(({ run }, i): Column => {
       const [old, { failure, refusal }] = [before.columns[i], must(lockstep.lanes[i])];
@@ -234,7 +263,9 @@ export class Comparison {
       return { id: must(VARIANT_IDS[i]), variant: must(this.experiment.variants[i]), run, failure, refusal };
     });
     const start = lockstep.start ?? lockstep.now;
+    const lead = (columns.find(({ failure }) => failure === undefined) ?? must(columns[0])).run;
     this.state.setState({
+      controls: before.controls?.trace === lead.trace ? before.controls : controlsOf(lead, terminals),
       columns: columns.every((column, i) => column === before.columns[i]) ? before.columns : columns,
       moves: lockstep.moves.length === before.moves.length ? before.moves : [...lockstep.moves],
       from: this.experiment.from ?? start,

@@ -59,12 +59,17 @@ export async function openExperiment(home: Page, play: Play, options: OpeningOpt
   const close = (): void => {
     closeOpen = undefined;
     unsubscribe();
+    unwatch?.();
     comparison.close();
     home.state.setState({ screen: undefined });
     useOpenExperiment.setState(undefined, true);
   };
   // A dialog of the screen has opened an example or a lesson.
   const unsubscribe = home.state.subscribe((now, before) => now.opened !== before.opened && close());
+  // The page shows why its hub has died.
+  const unwatch = home.state
+    .getState()
+    .run?.state.subscribe((now, before) => now.failure !== before.failure && close());
   const open: OpenExperiment = {
     comparison,
     leave() {

@@ -20,6 +20,8 @@ const MAX_STEP = 2 * SECOND;
 
 export class SharedClock {
   pace: SharedPace = { running: false, speed: 1 };
+  /** The clock has stopped by itself, after the setup or an action, so the user's next move starts it again. */
+  isWaiting = true;
   readonly #lockstep: Lockstep;
   readonly #events: Events;
   readonly #target = new Pace({ now: () => performance.now() });
@@ -61,6 +63,7 @@ export class SharedClock {
 
   #change(pace: SharedPace): Promise<void> {
     this.pace = pace;
+    if (pace.running) this.isWaiting = false;
     this.#target.anchor(this.#lockstep.now, pace.speed);
     const told = this.between(() => this.#events.paced(this.pace));
     if (!this.#isTicking) void this.#tick();
@@ -87,8 +90,10 @@ export class SharedClock {
     const hasEnded = (): boolean => wasActing && lockstep.acting === undefined;
     await lockstep.runTo(Math.min(this.#target.due(), lockstep.now + stepAt(this.pace.speed)), hasEnded);
     // The result of an action stays on the screen.
-    if (hasEnded()) void this.set({ running: false, speed: 1 });
-    else if (this.#skip?.isDone() === true) void this.set({});
+    if (hasEnded()) {
+      void this.set({ running: false, speed: 1 });
+      this.isWaiting = true;
+    } else if (this.#skip?.isDone() === true) void this.set({});
   }
 }
 

@@ -39,6 +39,12 @@ export function shareSession(run: Run, own: Session, { clock, make, runTo }: Sha
   };
 }
 
+/** A column's run with the terminal of all columns. */
+export function controlsOf(lead: Run, terminals: Run['terminals']): Run {
+  const controls: Run = { ...lead, terminals, acting: (action) => lead.acting(action) && controls };
+  return controls;
+}
+
 /** All runs show the same moment. An action applies to the present, because the screen has no branches. */
 export function sharePlayhead(runs: readonly Run[]): void {
   const playheads = runs.map(({ playhead }) => ({ ...playhead }));

@@ -119,7 +119,7 @@ function browserPlaceOf(frame: Frame): string | undefined {
 }
 
 /** Tells screen readers what changes on the map. */
-function Narrator(): ReactNode {
+export function Narrator(): ReactNode {
   const said = useView((view) => view.said);
   return (
     <div className="visually-hidden" role="status" aria-live="polite">

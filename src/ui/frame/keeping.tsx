@@ -23,7 +23,6 @@ import { GradesCard } from '../homework/grades-card.tsx';
 import { HandInCard, PlatformCard } from '../homework/platform-status.tsx';
 import { MonkeyLayer } from '../monkey/monkey-layer.tsx';
 import css from '../widgets/keeping.module.css';
-import { Modal } from '../widgets/modal.tsx';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
 import { download } from '../base/save-file.ts';
@@ -35,19 +34,9 @@ import { continueRun, SavedRunsDialog } from '../files/saved-runs-dialog.tsx';
 import { downloadFiles, RunSummary } from '../saved-work/saved-work.tsx';
 import { singleFile } from '../base/single-file.ts';
 import { BootCard } from './boot-card.tsx';
+import { CourseDialogs } from './course-dialogs.tsx';
 
 const ShareDialog = late(async () => (await import('../share/share-dialog.tsx')).ShareDialog);
-const CourseDialog = late(async () => (await import('../lessons/course-dialog.tsx')).CourseDialog);
-const EditorDialog = late(async () => (await import('../lessons/editor-dialog.tsx')).EditorDialog);
-const LOADING_EDITOR = (
-  <Modal title="Loading the lesson editor">
-    <progress aria-label="loading" />
-  </Modal>
-);
-const StartDialog = late(async () => (await import('../lab-start/start-dialog.tsx')).StartDialog);
-const AssignmentDialog = late(async () => (await import('../homework/assignment-dialog.tsx')).AssignmentDialog);
-const HomeworkDialog = late(async () => (await import('../homework/homework-dialog.tsx')).HomeworkDialog);
-const GradeDialog = late(async () => (await import('../homework/grade-dialog.tsx')).GradeDialog);
 
 const giveToDrill = async (files: Promise<Picked[]>): Promise<void> =>
   (await import('../drill/drill-files.ts')).takeDrillFiles(files);
@@ -100,19 +89,8 @@ export function Keeping(): ReactNode {
       <DrillLayer />
       {dialog === 'files' && <FilesDialog />}
       {dialog === 'saved' && <SavedRunsDialog />}
-      <Suspense>
-        {dialog === 'share' && <ShareDialog />}
-        {dialog === 'lessons' && <CourseDialog />}
-        {dialog === 'lesson-editor' && (
-          <Suspense fallback={LOADING_EDITOR}>
-            <EditorDialog />
-          </Suspense>
-        )}
-        {dialog === 'lab-start' && <StartDialog />}
-        {dialog === 'assignment' && <AssignmentDialog />}
-        {dialog === 'homework' && <HomeworkDialog />}
-        {dialog === 'grades' && <GradeDialog />}
-      </Suspense>
+      <Suspense>{dialog === 'share' && <ShareDialog />}</Suspense>
+      <CourseDialogs />
     </>
   );
 }

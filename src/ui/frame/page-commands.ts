@@ -16,7 +16,7 @@ import { BAR_COMMANDS, MENU_COMMANDS, THEME } from './bar/bar-commands.ts';
 import { SET_SPEED, STEP_BACK, STEP_FORWARD } from './bar/transport.tsx';
 import { DOCK_COMMANDS } from './dock/dock-commands.ts';
 
-const TIME: readonly Command[] = [
+export const TIME_COMMANDS: readonly Command[] = [
   {
     name: 'Pause or continue',
     key: 'Space',
@@ -33,7 +33,7 @@ const TIME: readonly Command[] = [
   ...SET_SPEED,
 ];
 
-const LAYOUTS: readonly Command[] = [
+export const LAYOUT_COMMANDS: readonly Command[] = [
   { name: 'Layout: Explore', act: () => chooseLayout('explore') },
   { name: 'Layout: Work', act: () => chooseLayout('work') },
   {
@@ -88,7 +88,7 @@ const VIEW: readonly Command[] = [
   },
   { name: 'Show or hide the metrics', act: ({ run }) => toggleCharts(run) },
   TOGGLE_BROWSER,
-  ...LAYOUTS,
+  ...LAYOUT_COMMANDS,
   { name: 'Zoom in', key: '+', act: () => moveCamera('in') },
   { name: 'Zoom out', key: '-', act: () => moveCamera('out') },
   { name: 'Fit the map', key: '0', act: () => moveCamera('fit') },
@@ -119,7 +119,7 @@ const VIEW: readonly Command[] = [
 ];
 
 export const PAGE_COMMANDS: readonly Command[] = [
-  ...TIME,
+  ...TIME_COMMANDS,
   ...PALETTE_COMMANDS,
   ...VIEW,
   ...BAR_COMMANDS,

@@ -17,4 +17,8 @@ const MONKEY: Command = {
 };
 
 /** The commands that let Kubarium choose the fault. They end the fault menu. */
-export const SURPRISES: readonly Command[] = [MONKEY, BREAK_SECRETLY];
+export const SURPRISES: readonly Command[] = [MONKEY, BREAK_SECRETLY].map((command) => ({
+  ...command,
+  // Their dialogs and questions need the ordinary page.
+  applies: (context) => context.run.peers === undefined && command.applies?.(context) !== false,
+}));

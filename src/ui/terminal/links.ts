@@ -10,6 +10,8 @@ const MAX_ROWS = 8;
 
 /** Addresses in the terminal open in the simulated browser, never in the real one. */
 export function linkAddresses(run: Run, terminal: Terminal): void {
+  // An experiment has no browser.
+  if (run.peers !== undefined) return;
   const activate = (_: MouseEvent, url: string): void => {
     // Dragging across an address selects it.
     if (terminal.hasSelection()) return;

@@ -37,7 +37,8 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
     const row = screen.clientHeight / terminal.rows;
     const first = lineAt(shownAt) - terminal.buffer.active.viewportY;
     veil.style.top = `${Math.max(0, first) * row}px`;
-    veil.textContent = `The output below was printed later.${isGuided(run.view.getState()) ? '' : ' Typing a command starts a branch here.'}`;
+    const canBranch = !isGuided(run.view.getState()) && run.peers === undefined;
+    veil.textContent = `The output below was printed later.${canBranch ? ' Typing a command starts a branch here.' : ''}`;
     place.append(veil);
   };
   /** The line on which the terminal went on after a moment. */
@@ -66,7 +67,7 @@ export function createPastVeil(run: Run, terminal: Terminal, place: HTMLElement,
         if (marks.length > MOST_MARKS) for (const old of marks.splice(0, MOST_MARKS / 4)) old.marker.dispose();
       }),
     lift() {
-      if (isGuided(run.view.getState())) run.playhead.backToNow();
+      if (isGuided(run.view.getState()) || run.peers !== undefined) run.playhead.backToNow();
       if (shownAt === undefined) return;
       isLifted = true;
       veil.remove();

@@ -23,14 +23,7 @@ export function Bar(): ReactNode {
   const [ask = [], ...others] = MENU_COMMANDS;
   return (
     <header className={css.bar}>
-      <div className={css.side}>
-        <div className={css.brand}>
-          <Logo className={css.logo} />
-          <h1>Kubarium</h1>
-          <p className="visually-hidden">F6 moves between the panes of this page, and Control+K lists its commands.</p>
-        </div>
-        {!isPhone && <LayoutSwitch />}
-      </div>
+      <Brand />
       <Transport />
       <div className={`${css.side} ${css.words}`}>
         <ControlPlaneAlert />
@@ -48,6 +41,20 @@ export function Bar(): ReactNode {
         <CommandMenu label="Menu" groups={[isNarrow ? BAR_COMMANDS : [], ask, [FILES], ...others, [theme]]} />
       </div>
     </header>
+  );
+}
+
+export function Brand(): ReactNode {
+  const isPhone = useIsPhone();
+  return (
+    <div className={css.side}>
+      <div className={css.brand}>
+        <Logo className={css.logo} />
+        <h1>Kubarium</h1>
+        <p className="visually-hidden">F6 moves between the panes of this page, and Control+K lists its commands.</p>
+      </div>
+      {!isPhone && <LayoutSwitch />}
+    </div>
   );
 }
 
