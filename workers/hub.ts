@@ -237,6 +237,7 @@ const replayer: Replayer = {
   fix: async (input, before, drill, onProgress) =>
     (await import('../src/drill/fix/fix.ts')).fixDrill(input, drill, { before, onProgress }),
   checkLesson: async (...args) => (await import('../src/course/check/check.ts')).checkLesson(...args),
+  playSeed: async (...args) => (await import('../src/course/experiment/runner.ts')).playSeed(...args),
   findNeeded: async (...args) => (await import('../src/course/check/needed.ts')).findNeeded(...args),
 };
 

@@ -64,6 +64,10 @@ export function parseHeader(text: string): Header | undefined {
   return mistakes.length === 0 ? header : undefined;
 }
 
+/** Such a text needs `parseExperiment`, even if it has mistakes. */
+export const isExperiment = (text: string): boolean =>
+  readFrontMatter(normalText(text).split('\n'), []).header.kind === 'experiment';
+
 export function readFrontMatter(lines: readonly string[], mistakes: Mistake[]): FrontMatter {
   const start = lines.findIndex((line) => line.trim() !== '');
   const end = lines[start]?.trim() === '---' ? lines.findIndex((line, i) => i > start && line.trim() === '---') : -1;

@@ -8,8 +8,8 @@ export interface Report {
 }
 
 export interface CheckOptions {
-  /** The number of seeds, from the lesson's own on. Default: 1. */
-  readonly seeds?: number;
+  /** The number of seeds, from the lesson's own on. Default: 1, or 10 for an experiment. */
+  readonly seeds?: number | undefined;
 }
 
 /** The functions of the worker `workers/lesson-check.ts`. */

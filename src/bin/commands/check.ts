@@ -16,7 +16,7 @@ function readLessonFile(file: string): string {
   return decodeText(readFileSync(file));
 }
 
-async function checkFile(file: string, seeds: number, isVerbose: boolean): Promise<boolean> {
+async function checkFile(file: string, seeds: number | undefined, isVerbose: boolean): Promise<boolean> {
   try {
     const options = { seeds, ...(isVerbose && { listener: console.log }) };
     const text = readLessonFile(file);
@@ -39,8 +39,8 @@ export async function checkFiles(words: readonly string[]): Promise<boolean> {
     operands: ['FILE'],
     takesMore: true,
   });
-  const seeds = Number(flags.get('seeds') ?? 1);
-  if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_SEEDS)
+  const seeds = flags.has('seeds') ? Number(flags.get('seeds')) : undefined;
+  if (seeds !== undefined && (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_SEEDS))
     throw new UsageError(`--seeds takes a number from 1 to ${MAX_SEEDS}`);
   let passes = true;
   for (const file of operands) passes = (await checkFile(file, seeds, flags.has('verbose'))) && passes;

@@ -6,6 +6,7 @@ import { choiceOf } from '../../observe/series/choice.ts';
 import { subjectsOf } from '../../observe/series/subjects.ts';
 import { browserLinesOf } from '../browser-lines.ts';
 import { goalsOf } from '../goals.ts';
+import { isExperiment } from '../header.ts';
 import type { Expression, Goal, Lesson, Mistake, Otherwise, Part, Script, Step } from '../lesson.ts';
 import { parseLesson } from '../parse.ts';
 import type { CheckOptions, Report } from '../report.ts';
@@ -15,6 +16,7 @@ import { allowanceOf } from '../step-watch.ts';
 import { neededClaim } from '../verdict.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
+import { checkExperiment } from './check-experiment.ts';
 import { checkPrediction } from './check-predictions.ts';
 import { awaitsDrill, drillNow } from './drill-now.ts';
 import { Explainer } from './explainer.ts';
@@ -37,9 +39,11 @@ export interface Options extends CheckOptions {
 
 export async function checkLesson(
   text: string,
-  { seeds = 1, listener, mainOnly = false }: Options = {},
+  options: Options = {},
   onProgress?: (doing: string) => void,
 ): Promise<Report> {
+  if (isExperiment(text)) return checkExperiment(text, options, onProgress);
+  const { seeds = 1, listener, mainOnly = false } = options;
   const { lesson, mistakes: parseErrors } = parseLesson(text);
   if (lesson === undefined) return { mistakes: parseErrors, measured: [] };
   const mistakes: Mistake[] = [];

@@ -18,6 +18,8 @@ export interface DifferenceLine {
 
 export interface Variant {
   readonly name: string;
+  /** The line of its block, if it has one. */
+  readonly line?: number;
   readonly lines: readonly DifferenceLine[];
   /** They override the experiment's machines. */
   readonly machines: JsonObject;

@@ -40,6 +40,8 @@ export class Lane {
   failure: ScriptError | undefined;
   /** The last move failed here, or a command of the last action did. */
   refusal: string | undefined;
+  /** The line of that command in the experiment's file. */
+  refusedLine: number | undefined;
   /** The script waits for this time. Undefined: no script is running. */
   wakeAt: Micros | undefined;
   readonly #judge: Judge | undefined;

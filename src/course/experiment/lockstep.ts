@@ -146,7 +146,7 @@ export class Lockstep {
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
       if (this.start === undefined) lane.failure = error;
-      else lane.refusal = error.message;
+      else [lane.refusal, lane.refusedLine] = [error.message, error.line];
     }
   }
 }

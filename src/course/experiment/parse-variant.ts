@@ -38,7 +38,7 @@ export function readVariant(reader: Reader, block: Block): Variant {
       reader.fail(row.line, error instanceof Error ? error.message : String(error));
     }
   }
-  return { name: block.words, lines, machines, edits, script };
+  return { name: block.words, line: block.line, lines, machines, edits, script };
 }
 
 /** `deployment/shop [-n NAMESPACE] spec.replicas: 3` changes the object when the laptop first writes it. */

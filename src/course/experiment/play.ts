@@ -1,7 +1,9 @@
 // What a user has done in an experiment. Links, Undo, live classes and other seeds all repeat it from this data.
 import type { Micros } from '../../sim/env.ts';
 import type { InputAction, Recording } from '../../sim/session.ts';
+import type { Mistake } from '../lesson.ts';
 import type { DifferenceLine, Experiment, Score } from './experiment.ts';
+import type { Results } from './score.ts';
 
 export type Source = FileSource | RunsSource;
 
@@ -53,4 +55,16 @@ export interface Play {
   readonly moves: readonly Move[];
   /** How long the clusters have run since the end of the setup. */
   readonly duration: Micros;
+}
+
+/** The end of a play without a page. Its lists have an item for each variant. */
+export interface Outcome {
+  readonly results: Results;
+  /** From the end of the setup. */
+  readonly duration: Micros;
+  readonly hashes: readonly string[];
+  /** Why the setup or a move failed, with the line of the experiment's file. */
+  readonly errors: readonly (readonly Mistake[])[];
+  /** The actions, faults and typed commands that failed. */
+  readonly mishaps: readonly (readonly string[])[];
 }

@@ -166,3 +166,11 @@ function valueOf({ factor, of }: Term, results: Results): number | undefined {
   const value = measures && SCORE_RULES[of.score].value(measures);
   return value && factor * value;
 }
+
+/** `31 to 44`. Undefined: no seed has a figure for this variant. */
+export function rangeOf(score: Score, variant: number, seeds: readonly Results[]): string | undefined {
+  const { value, text } = SCORE_RULES[score];
+  const values = seeds.flatMap(({ [variant]: measures }) => (measures && value(measures)) ?? []);
+  if (values.length === 0) return undefined;
+  return [...new Set([Math.min(...values), Math.max(...values)].map(text))].join(' to ');
+}

@@ -23,7 +23,7 @@ export function useCheck(): readonly [Check | undefined, (text: string | undefin
       setNews((old) => (old?.order === order && old.report ? old : { order, doing })),
     );
     replayPool
-      .run((checker) => checker.checkLesson(order.text, { seeds: 1 }, onProgress), ending.signal)
+      .run((checker) => checker.checkLesson(order.text, {}, onProgress), ending.signal)
       .then(
         (report) => setNews({ order, report }),
         (error: unknown) => {

@@ -1,5 +1,6 @@
 // The page's workers for runs that nobody watches. Proofs, drills, lesson checks and the grading of homework share them.
 import { wrap, type Remote } from 'comlink';
+import type { Outcome, Play } from '../../course/experiment/play.ts';
 import type { Grade, Task } from '../../course/homework/grade.ts';
 import type { LessonChecker } from '../../course/report.ts';
 import type { DrillJob, DrillJobResult } from '../../drill/job-data.ts';
@@ -18,6 +19,7 @@ import { checkForUpdate } from './update.ts';
 export interface Replayer extends LessonChecker {
   prove(run: Recording, effect: Effect, options: ProveOptions, tell: (progress: Progress) => unknown): Promise<Proof>;
   findChange(run: Recording, goal: Goal, tell: (progress: Progress) => unknown): Promise<FieldSearch>;
+  playSeed(play: Play, seed: number): Promise<Outcome>;
   grade(task: Task): Promise<Grade>;
   drill(job: DrillJob): Promise<DrillJobResult>;
   fix(
