@@ -1,23 +1,38 @@
 import { useLayoutEffect, useRef, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react';
 import { create } from 'zustand';
-import type { FaultState } from '../../observe/model/world.ts';
+import type { FaultState, World } from '../../observe/model/world.ts';
 import { countdown } from '../../observe/selectors/time-text.ts';
 import type { Micros } from '../../sim/env.ts';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
 import { shortText } from '../selectors/fault-text.ts';
 import { useTrace } from '../session/use-run.ts';
-import { useWorld } from '../session/use-world.ts';
 import { useGuide } from '../stores/guide.ts';
+import type { TraceState } from '../stores/trace-store.ts';
 import css from './fault-chip.module.css';
 import { copyCommand, durationCommands, healCommand, sizeCommands } from './fault-commands.ts';
 
+const drawn = new WeakMap<World, { readonly tick: number; readonly faults: readonly FaultState[] }>();
+
+/**
+ * The world changes before its tick does. A status line that read it in between would list a new fault for a moment, until the
+ * picture had drawn its chip.
+ */
+function drawnFaults({ model: { world }, ticks }: TraceState): readonly FaultState[] {
+  const known = drawn.get(world);
+  if (known?.tick === ticks.faults) return known.faults;
+  const faults = [...world.faults.values()];
+  drawn.set(world, { tick: ticks.faults, faults });
+  return faults;
+}
+
 /** The active faults that the page may show. A mystery hides only its own fault, and an exercise hides all. */
 export function useShownFaults(): FaultState[] {
-  const { faults } = useWorld('faults');
+  const { faults: active } = useTrace(({ model }) => model.world);
+  const faults = useTrace(drawnFaults).filter(({ id }) => active.has(id));
   const isVeiled = useGuide((guide) => guide.veil === 'exercise');
   const hasMystery = useGuide((guide) => guide.hasMystery === true);
-  return isVeiled ? [] : [...faults.values()].filter(({ mystery }) => !hasMystery || mystery === undefined);
+  return isVeiled ? [] : faults.filter(({ mystery }) => !hasMystery || mystery === undefined);
 }
 
 /** The fault of each chip that users can see in the picture. */
