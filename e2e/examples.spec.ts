@@ -285,3 +285,21 @@ for (const [name, harms, sentence, cures] of [
     for (const [label, seconds] of Object.entries(cures)) await step(label, seconds);
     await expect.poll(async () => (await passTime(page, 5), story.innerText())).toMatch(/All is well/);
   });
+
+test('the dialog opens an experiment, starts it again, and opens another from there @sweep', async () => {
+  await open('jobs');
+  const choose = async (question: string): Promise<void> => {
+    const previous = await page.$('main');
+    await page.getByRole('button', { name: 'Examples', exact: true }).click();
+    await page.getByRole('tab', { name: 'Experiments' }).click();
+    await page.getByRole('button', { name: question }).click();
+    await previous?.waitForElementState('hidden');
+    await expect(page.getByRole('heading', { name: question })).toBeVisible();
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+  };
+  await choose('What does a PodDisruptionBudget change?');
+  await choose('What does a PodDisruptionBudget change?');
+  await choose('What does a CPU limit do to latency?');
+  expect(page.url()).toMatch(/#experiment=cpu-limit$/);
+  expect(errors).toEqual([]);
+});

@@ -6,6 +6,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import type { Page } from '../session/page.ts';
 import { usePage, useRun, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
+import { EXPERIMENTS, goToExperiment } from '../examples/experiments.ts';
 import { KeyTerms } from '../glossary/definitions.tsx';
 import { entryAfter } from './catalogue.ts';
 import { isLabPreview } from './lab-preview.ts';
@@ -157,6 +158,8 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
   const { shown } = useStore(player.state, ({ help }) => help);
   const guesses = useStore(player.state, (state) => state.guesses);
   const next = homework === undefined && !isSurprise ? entryAfter(name) : undefined;
+  const experiment =
+    homework === undefined ? EXPERIMENTS.find(({ lessons }) => lessons.includes(name ?? '')) : undefined;
   const variant = variantOf(player);
   const buttons = (
     <>
@@ -184,6 +187,13 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
           You used Show me in {counted(shown.length, 'step')}, so it does not count as done.{' '}
           <button type="button" className={css.link} onClick={() => player.restart()}>
             Do it yourself
+          </button>
+        </p>
+      )}
+      {experiment !== undefined && (
+        <p>
+          <button type="button" className={css.link} onClick={() => goToExperiment(experiment.name)}>
+            Experiment: {experiment.title}
           </button>
         </p>
       )}
