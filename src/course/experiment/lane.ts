@@ -6,7 +6,7 @@ import {
   type TerminalRequest,
 } from '../../cli/terminal/messages.ts';
 import { must } from '../../lib/assert.ts';
-import { podsOf } from '../../observe/model/pods.ts';
+import { podsOf, type PodView } from '../../observe/model/pods.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { InputAction } from '../../sim/session.ts';
@@ -33,6 +33,12 @@ export const terminalInput = (message: TerminalInput): InputAction => ({
   process: TERMINAL,
   text: JSON.stringify(message),
 });
+
+/** The same Pod, or else one of its workload, preferably on the same machine. */
+export function counterpartAmong(all: readonly PodView[], place: PodPlace): PodView | undefined {
+  const pods = all.filter(({ namespace, owner }) => namespace === place.namespace && owner === place.workload);
+  return pods.find(({ name }) => name === place.name) ?? pods.find(({ node }) => node === place.node) ?? pods[0];
+}
 
 export class Lane {
   readonly cluster: LaneCluster;
@@ -113,11 +119,8 @@ export class Lane {
     }
   }
 
-  /** The same Pod, or else one of its workload, preferably on the same machine. */
-  counterpartOf({ name, namespace, workload, node }: PodPlace): string {
-    const pods = podsOf(this.cluster.world).filter((pod) => pod.namespace === namespace && pod.owner === workload);
-    const same = pods.find((pod) => pod.name === name) ?? pods.find((pod) => pod.node === node) ?? pods[0];
-    return same?.name ?? name;
+  counterpartOf(place: PodPlace): string {
+    return counterpartAmong(podsOf(this.cluster.world), place)?.name ?? place.name;
   }
 
   /** Runs a script until it first waits or ends. Throws ScriptError. */

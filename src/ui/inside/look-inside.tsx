@@ -11,7 +11,7 @@ interface Props {
 
 export function LookInside({ inside, label = 'Look inside' }: Props): ReactNode {
   const run = useRun();
-  if (inside === undefined) return null;
+  if (inside === undefined || run.peers !== undefined) return null;
   return (
     <button type="button" className={css.lookInside} onClick={() => lookInside(run, inside)}>
       {label}

@@ -12,11 +12,13 @@ interface Props {
   readonly summary: string;
   readonly batches: readonly Batch[];
   readonly wasEmptied: boolean;
+  /** It belongs to a score, so the user can't empty it. */
+  readonly isFixed?: boolean;
   readonly children: ReactNode;
 }
 
 /** The pile is one button. Its menu lists the incidents in it, newest first. */
-export function PileMenu({ summary, batches, wasEmptied, children }: Props): ReactNode {
+export function PileMenu({ summary, batches, wasEmptied, isFixed, children }: Props): ReactNode {
   const run = useRun();
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<string>(undefined);
@@ -31,7 +33,12 @@ export function PileMenu({ summary, batches, wasEmptied, children }: Props): Rea
   };
   return (
     <Menu.Root modal={false}>
-      <Menu.Trigger ref={trigger} className={`${css.pile} nodrag nopan`} aria-label={`Pile of requests: ${summary}`}>
+      <Menu.Trigger
+        ref={trigger}
+        disabled={isFixed && batches.length === 0}
+        className={`${css.pile} nodrag nopan`}
+        aria-label={`Pile of requests: ${summary}`}
+      >
         {children}
       </Menu.Trigger>
       <Menu.Portal>
@@ -55,7 +62,7 @@ export function PileMenu({ summary, batches, wasEmptied, children }: Props): Rea
                 Count from the start of the run
               </Menu.Item>
             )}
-            {batches.length > 0 && (
+            {batches.length > 0 && !isFixed && (
               <Menu.Item className={menu.item} onSelect={() => empty(run)}>
                 Empty the pile
               </Menu.Item>

@@ -9,7 +9,7 @@ import { PileMenu } from './pile-menu.tsx';
 import css from './pile.module.css';
 
 /** The distance between two dots, in em. A full jar first gets smaller dots, and then a dot stands for several requests. */
-const PITCHES = [1.2, 0.85, 0.6];
+export const PITCHES = [1.2, 0.85, 0.6];
 const LEAST_PITCH = Math.min(...PITCHES);
 const NOTHING = countText('failed', 0);
 
@@ -79,7 +79,7 @@ function FilledPile({ urls, harmed }: { readonly urls: Props['urls']; readonly h
   );
 }
 
-function Dot({ batch }: { readonly batch: Batch }): ReactNode {
+export function Dot({ batch }: { readonly batch: Batch }): ReactNode {
   const { trace } = useRun();
   // Older dots are already there when the view opens or the playhead jumps.
   const [drops] = useState(() => {
@@ -89,7 +89,7 @@ function Dot({ batch }: { readonly batch: Batch }): ReactNode {
   return <i data-harm={batch.harm} data-drops={drops || undefined} />;
 }
 
-function useSizeInEm(element: RefObject<HTMLElement | null>): { width: number; height: number } {
+export function useSizeInEm(element: RefObject<HTMLElement | null>): { width: number; height: number } {
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {

@@ -32,12 +32,15 @@ function withoutStep({ at, says }: Step): ReactNode {
 /** One sentence, its steps, and the ways to go on from there. */
 export function ExplanationView({ explanation, now, target, current, show }: Props): ReactNode {
   const { diagram, steps, origin, trial, list, bad, effect, blame, details = [], suspects = [] } = explanation;
-  const provable = useProvableEffect(explanation, target);
-  const goal = useGoal(explanation, target);
+  const run = useRun();
+  // Branches, proofs, diagrams and journeys need the whole page, which a column of an experiment doesn't have.
+  const isAlone = run.peers === undefined;
+  const [effectToProve, goalToReach] = [useProvableEffect(explanation, target), useGoal(explanation, target)];
+  const provable = isAlone ? effectToProve : undefined;
+  const goal = isAlone ? goalToReach : undefined;
   const searches = provable !== undefined && suspects.length > 0;
   // A heal is no action of its own: it belongs to its fault.
   const doubts = list !== 'actions' && (bad || effect !== undefined) && origin?.command !== 'heal';
-  const run = useRun();
   const predicts = useVeil() === undefined;
   const shown = predicts ? explanation : { ...explanation, steps: steps.filter(({ by }) => by !== 'future') };
   return (
@@ -53,19 +56,21 @@ export function ExplanationView({ explanation, now, target, current, show }: Pro
           explanation={shown}
           current={current}
           show={show}
-          action={list === 'actions' ? withoutStep : undefined}
+          action={list === 'actions' && isAlone ? withoutStep : undefined}
         />
       </div>
-      <div className={`${css.actions} ${list === 'history' ? '' : css.sticky}`}>
-        {doubts && origin !== undefined && <WithoutButton action={origin} text={origin.text} />}
-        {trial !== undefined && <TrialButton command={trial} />}
-        {target?.kind === 'request' && predicts && (
-          <button type="button" className={css.button} onClick={() => startFollowing(run, target)}>
-            Follow this request
-          </button>
-        )}
-        {diagram !== undefined && <DiagramButton of={diagram} className={css.button} />}
-      </div>
+      {isAlone && (
+        <div className={`${css.actions} ${list === 'history' ? '' : css.sticky}`}>
+          {doubts && origin !== undefined && <WithoutButton action={origin} text={origin.text} />}
+          {trial !== undefined && <TrialButton command={trial} />}
+          {target?.kind === 'request' && predicts && (
+            <button type="button" className={css.button} onClick={() => startFollowing(run, target)}>
+              Follow this request
+            </button>
+          )}
+          {diagram !== undefined && <DiagramButton of={diagram} className={css.button} />}
+        </div>
+      )}
       <ProofSlot explanation={explanation} effect={provable} />
     </>
   );

@@ -1,0 +1,123 @@
+import { useMemo, type ReactNode } from 'react';
+import type { DifferenceLine } from '../../course/experiment/experiment.ts';
+import { freshAt } from '../../explain/headline/index.ts';
+import { shownNames } from '../../observe/model/shown-names.ts';
+import { Icon } from '../base/icons.tsx';
+import { useRun } from '../session/use-run.ts';
+import { Boundary } from '../widgets/boundary.tsx';
+import css from './column.module.css';
+import type { Column } from './comparison.ts';
+import { Picture } from './picture.tsx';
+import { ScoreBox } from './score-box.tsx';
+import { sentenceOf } from './sentence.ts';
+import { Strip } from './strip.tsx';
+import { useComparisonState, useExperiment } from './use-comparison.ts';
+import type { Reading } from './use-reading.ts';
+
+interface Props {
+  readonly column: Column;
+  readonly index: number;
+  readonly reading: Reading | undefined;
+  readonly isFinal: boolean;
+  readonly isBest: boolean;
+  readonly showsControlPlane: boolean;
+  /** Undefined: it is too late for a prediction. */
+  readonly pick: (() => void) | undefined;
+  /** The user has pressed something in this column, so a selection belongs to its cluster. */
+  readonly touch: () => void;
+}
+
+const SIGNS: Readonly<Record<DifferenceLine['kind'], string>> = { added: '+ ', removed: '- ', command: '$ ', note: '' };
+
+/** One cluster. It needs its own `RunContext`. */
+export function VariantColumn(props: Props): ReactNode {
+  const { column, index, reading, isFinal, isBest, showsControlPlane, pick, touch } = props;
+  const { id, variant, failure } = column;
+  const { comparison, openCluster } = useExperiment();
+  const { view, score } = comparison.experiment;
+  const isPredicted = useComparisonState(({ guess }) => guess === index);
+  const canOpen = useComparisonState(({ phase }) => phase === 'ready') && failure === undefined;
+  return (
+    <section
+      className={css.column}
+      aria-label={`${id}: ${variant.name}`}
+      data-winner={(isBest && isFinal) || undefined}
+      onClickCapture={touch}
+    >
+      <header>
+        {/* The buttons above the columns make the same choice, also by keyboard. */}
+        <h3 onClick={pick} data-pickable={pick !== undefined || undefined}>
+          <span data-predicted={isPredicted || undefined}>{id}</span> {variant.name}
+        </h3>
+        <button
+          type="button"
+          className={css.link}
+          aria-label="Open this cluster"
+          title="Open this cluster: it continues as an ordinary run"
+          aria-disabled={!canOpen}
+          onClick={() => canOpen && openCluster(index)}
+        >
+          Open
+        </button>
+      </header>
+      <pre className={css.lines} translate="no">
+        {variant.lines.map(({ kind, text }, i) => (
+          <span key={i} data-kind={kind}>
+            {SIGNS[kind]}
+            {text}
+          </span>
+        ))}
+      </pre>
+      {failure !== undefined && (
+        <div className={css.failure} role="alert">
+          <b>This variant could not be set up.</b> <samp>{failure.message}</samp> It stopped at line {failure.line}.
+        </div>
+      )}
+      {failure === undefined && reading !== undefined && (
+        <Boundary part={`Column ${id}`}>
+          <Picture view={view} showsControlPlane={showsControlPlane} reading={reading} />
+          <ScoreBox index={index} score={score} results={reading.results}>
+            {isBest && (
+              <p className={css.best}>
+                <Icon name="check" /> {isFinal ? 'Best' : 'Best so far'}
+              </p>
+            )}
+          </ScoreBox>
+          <Strip id={id} reading={reading} />
+          <Sentence index={index} reading={reading} isFinal={isFinal} refusal={column.refusal} />
+        </Boundary>
+      )}
+    </section>
+  );
+}
+
+type SentenceProps = Pick<Props, 'index' | 'isFinal'> & Pick<Column, 'refusal'> & { readonly reading: Reading };
+
+function Sentence({ index, reading, isFinal, refusal }: SentenceProps): ReactNode {
+  const { trace, options, view } = useRun();
+  const { score } = useExperiment().comparison.experiment;
+  const from = useComparisonState((state) => state.from);
+  const epoch = options.recording?.epoch ?? options.epoch;
+  const sentence = useMemo(() => {
+    const { model, status } = trace.getState();
+    const measures = reading.results[index];
+    const fresh = freshAt(status.running ? status.speed : 1) / 2;
+    const moment = { world: model.world, history: model.history, now: status.now, epoch, fresh };
+    return measures && sentenceOf(moment, { score, from, measures, isFinal });
+  }, [trace, reading, index, epoch, score, from, isFinal]);
+  return (
+    <div className={css.sentence}>
+      <p>
+        <span data-says>{sentence?.text}</span>
+        {refusal !== undefined && <small title={refusal}>Failed here: {shownNames(refusal)}</small>}
+      </p>
+      <button
+        type="button"
+        className={css.link}
+        onClick={() => view.getState().select(sentence?.subject ?? { kind: 'run' })}
+      >
+        Why?
+      </button>
+    </div>
+  );
+}
