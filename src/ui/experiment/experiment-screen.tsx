@@ -11,6 +11,7 @@ import { Markdown } from '../widgets/markdown.tsx';
 import type { Column } from './comparison.ts';
 import css from './experiment-screen.module.css';
 import { conclusionText, deliberate, hasTaken, predictionText, winnersAmong } from './outcome.ts';
+import { SeedsButton } from './seeds.tsx';
 import { useComparisonState, useExperiment } from './use-comparison.ts';
 import { leadOf, useReading } from './use-reading.ts';
 import { VariantColumn } from './variant-column.tsx';
@@ -63,7 +64,10 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
       <div className={css.controls}>
         <Actions />
         {hasActions && <Prediction isOpen={canPredict} text={prediction} />}
-        <div className={css.buttons}>{buttons}</div>
+        <div className={css.buttons}>
+          {buttons}
+          <SeedsButton />
+        </div>
       </div>
       <div ref={pane} className={css.columns} data-crowded={isCrowded(experiment, columns) || undefined}>
         {columns.map((column, i) => (

@@ -1,8 +1,10 @@
 // The sentence under a column: what is happening in its cluster, or else what has happened there.
+import { resultOf } from '../../api/visitors.ts';
 import type { Score } from '../../course/experiment/experiment.ts';
 import { summarizeHarm } from '../../explain/causes/harm-summary.ts';
 import type { Moment } from '../../explain/headline/headline.ts';
 import { headlineOf, isCalm } from '../../explain/headline/index.ts';
+import { recentVisits } from '../../explain/headline/visits.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { Measures } from '../../observe/selectors/measures.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -29,7 +31,9 @@ export function sentenceOf(moment: Moment, { score, from, measures, isFinal }: S
   const present = { text: headline.says, subject: headline.subject };
   const isQuiet = isCalm(headline) || headline.topic === 'served';
   if (measures.visits === 0 && isQuiet) return present;
-  if (!isFinal && !isQuiet) return present;
+  // Good news, such as a finished rollout, must not hide the requests that are failing meanwhile.
+  const hidesHarm = !headline.bad && recentVisits(moment).some((visit) => resultOf(visit) === 'failed');
+  if (!isFinal && !isQuiet && !hidesHarm) return present;
   const { failedVisits, slowVisits, visits } = measures;
   const results = score === 'latency' && slowVisits > failedVisits ? (['slow'] as const) : HARMS;
   for (const result of results) {
