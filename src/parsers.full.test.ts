@@ -31,6 +31,7 @@ import { QueryError as ClaimError } from './observe/queries/value.ts';
 import { HomeworkError } from './course/homework/fields.ts';
 import { readRoster } from './course/homework/lms/roster.ts';
 import { readSheet } from './course/homework/lms/sheet.ts';
+import { parseExperiment } from './course/experiment/parse.ts';
 import { parseLesson } from './course/parse.ts';
 import { DurationError, parseDuration } from './lib/duration.ts';
 import { Glob } from './lib/glob.ts';
@@ -296,6 +297,12 @@ const LANGUAGES: readonly Language[] = [
     (text) => parseLesson(`---\ntitle: a\n---\n${text}`),
     [],
     'a·\n·## ·```·\n```\n·\n```until\n·\n```setup\n·\n```predict when\n·\n```recording\n·\n```vary\n·wait ·suspect ·let · within 1s·- ·say: ·answer: ·{{a}}·> ·[·](·*·<·\\\n',
+  ],
+  [
+    'experiment',
+    (text) => parseExperiment(`---\ntitle: a\nkind: experiment\n---\n${text}`),
+    [],
+    'a·\n·\n```\n·\n```variant a\n·\n```action a\n·\n```conclusion\n·change pod/a ·remove ·machines ·if ·A.failed· > ·2 * ·.·[·]·: ·{·#·\\\n',
   ],
   ['--set', (text) => userValues({ set: [text] }, String), [HelmError], 'a·a=·a.·=·.·,·[0]·[·]·{·}·\\·-1·65536·null'],
   ['--set-json', (text) => userValues({ setJson: [text] }, String), [HelmError], 'a=·a[1]=·,·[·]·{·}·"a":·"·\\·1· '],

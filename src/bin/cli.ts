@@ -86,7 +86,8 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'check',
     usage: 'FILE… [--seeds 1] [--verbose]',
-    summary: 'Runs through lessons as a learner would and reports errors by line. Exits with code 1 if it finds any.',
+    summary:
+      'Runs through lessons and experiments as a class would and reports errors by line. Exits with code 1 if it finds any.',
     async run(words) {
       if (!(await (await import('./commands/check.ts')).checkFiles(words))) process.exitCode = 1;
     },

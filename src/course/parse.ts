@@ -33,17 +33,27 @@ export interface Parsed {
 }
 
 export function parseLesson(text: string): Parsed {
+  const { value, mistakes } = readFileText(text, readLesson);
+  return { lesson: value, mistakes };
+}
+
+/** Applies the limits that lessons and experiments share. There is no value if the text has a mistake. */
+export function readFileText<T>(text: string, read: (reader: Reader, lines: readonly string[]) => T) {
   const reader = new Reader();
   if (text.length > MAX_LESSON) reader.fail(1, `a lesson can have at most ${MAX_LESSON} characters`);
-  const lesson = text.length > MAX_LESSON ? undefined : readLesson(reader, normalText(text).split('\n'));
+  const value = text.length > MAX_LESSON ? undefined : read(reader, normalText(text).split('\n'));
+  if (reader.time > MAX_TIME) reader.fail(1, `the total wait time must not exceed ${MAX_TIME / MINUTE} minutes`);
   const mistakes = reader.mistakes.sort((a, b) => a.line - b.line).slice(0, MAX_MISTAKES);
-  return { lesson: mistakes.length === 0 ? lesson : undefined, mistakes };
+  return { value: mistakes.length === 0 ? value : undefined, mistakes };
 }
 
 function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   const front = readFrontMatter(lines, reader.mistakes);
   const { header, length, lines: places } = front;
   reader.isStrict = header.format === LESSON_FORMAT;
+  if (header.kind === 'experiment')
+    reader.fail(places.get('kind') ?? 1, 'expected a lesson, but this is an experiment');
+  else rejectExperimentKeys(reader, front);
   const blocks = blocksOf(lines, length, reader.mistakes);
   const start = readStart(reader, front, blocks);
   const { files, setup } = start;
@@ -51,13 +61,17 @@ function readLesson(reader: Reader, lines: readonly string[]): Lesson {
   reader.filled({ line: places.get('learned') ?? 1, text: header.learned });
   if (header.kind !== 'start' && steps.length === 0) reader.fail(length || 1, 'the lesson has no text');
   if (header.kind === 'start' && steps[0]) reader.fail(steps[0].line, 'a start has no steps, so write "kind: lesson"');
-  if (reader.time > MAX_TIME) reader.fail(1, `the total wait time must not exceed ${MAX_TIME / MINUTE} minutes`);
   if (header.rounds > 0 && !files.some(({ path }) => path === 'shop.yaml'))
     reader.fail(places.get('rounds') ?? 1, `rounds need the builder's "file shop.yaml"`);
   steps.push(...roundSteps(header.rounds));
   checkSuspects(reader, setup, steps);
   checkSurvivals(reader, steps);
   return { ...start, steps };
+}
+
+export function rejectExperimentKeys(reader: Reader, { lines }: FrontMatter): void {
+  for (const [key, line] of lines)
+    if (key === 'score' || key === 'speed') reader.fail(line, `"${key}" needs "kind: experiment"`);
 }
 
 /** The blocks that prepare a cluster. Lessons and experiments have the same ones. */

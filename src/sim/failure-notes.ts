@@ -8,6 +8,8 @@ export interface ClientNote {
   readonly client: string;
   readonly took: Micros;
   readonly status: number;
+  /** It is a kubectl command that changes objects. */
+  readonly isWrite?: boolean;
   readonly settings?: ClientSettings | undefined;
 }
 

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { parseAssignment } from '../../course/homework/assignment.ts';
 import { scormPackage } from '../../course/homework/scorm-package.ts';
 import { messageOf } from '../../course/homework/unpack.ts';
-import { parseLesson } from '../../course/parse.ts';
+import { parseLessonOrExperiment } from '../../course/experiment/parse.ts';
 import { dataOf, isSingleFile, SINGLE_FILE, withContents, type Contents } from '../../lib/carried-contents.ts';
 import { decodeText } from '../../lib/decode-text.ts';
 import { parseWords, UsageError } from '../../lib/node-arguments.ts';
@@ -50,7 +50,7 @@ function readContents(path: string): Contents {
 /** Throws now, so that a class doesn't get a file that can't open. */
 function checkedKindOf(text: string): Contents['kind'] {
   if (/^\s*---/.test(text)) {
-    const { lesson, mistakes } = parseLesson(text);
+    const { lesson, mistakes } = parseLessonOrExperiment(text);
     if (lesson === undefined)
       throw new Error(mistakes.map(({ line, message }) => `line ${line}: ${message}`).join('\n'));
     return 'lesson';

@@ -49,12 +49,12 @@ const narrator = (listener: (text: string) => void) => (event: TraceEvent, varia
     tell(`$ ${event.note.line}   (exit code ${event.note.status})`);
 };
 
-function errorsOf({ variants, score }: Experiment, { errors, hashes, results }: Outcome): Mistake[] {
+function errorsOf({ variants, score, actions }: Experiment, { errors, hashes, results }: Outcome): Mistake[] {
   return variants.flatMap(({ line = 1 }, i) => {
     const [twin, measures] = [hashes.indexOf(hashes[i] ?? ''), results[i]];
     const own = [...(errors[i] ?? [])];
     if (own.length === 0 && twin < i) own.push({ line, message: `it is the same as variant ${VARIANT_IDS[twin]}` });
-    if (own.length === 0 && measures && scoreOf(score, measures).value === undefined)
+    if (own.length === 0 && actions.length > 0 && measures && scoreOf(score, measures).value === undefined)
       own.push({ line, message: 'it got no requests, so add "visit URL every 250ms" to the setup' });
     return own.map((error) => ({ ...error, message: `variant ${VARIANT_IDS[i]}: ${error.message}` }));
   });

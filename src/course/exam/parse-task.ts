@@ -6,7 +6,7 @@ import { readFrontMatter } from '../header.ts';
 import { LESSON_FORMAT, type Command, type Mistake } from '../lesson.ts';
 import { commandLine, limited, readCommand, readScript, readWait, split } from '../parse-script.ts';
 import { scriptAt } from '../parse-step.ts';
-import { readVary } from '../parse.ts';
+import { readVary, rejectExperimentKeys } from '../parse.ts';
 import { Reader } from '../reader.ts';
 import { DOMAINS, EXAM_NAMES } from './curricula.ts';
 import { SCORING_KUBECONFIG, sumPoints, type Attempt, type Criterion, type ExamTask } from './task.ts';
@@ -29,7 +29,9 @@ export function parseTask(text: string): ParsedTask {
   const reader = new Reader();
   reader.isStrict = true;
   const lines = normalText(text).split('\n');
-  const { header, length } = readFrontMatter(lines, reader.mistakes);
+  const front = readFrontMatter(lines, reader.mistakes);
+  const { header, length } = front;
+  rejectExperimentKeys(reader, front);
   const blocks = blocksOf(lines, length, reader.mistakes, BLOCKS);
   const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
   const prose = (texts: readonly Block[]): string =>

@@ -16,6 +16,16 @@ export interface DifferenceLine {
   readonly text: string;
 }
 
+/** A `change` or `remove` line of a file. */
+export interface Change {
+  readonly line: number;
+  /** `deployment/shop` */
+  readonly target: string;
+  readonly edit: FieldEdit;
+  /** Where it begins among the variant's `lines`. */
+  readonly firstLine: DifferenceLine | undefined;
+}
+
 export interface Variant {
   readonly name: string;
   /** The line of its block, if it has one. */
@@ -25,6 +35,8 @@ export interface Variant {
   readonly machines: JsonObject;
   /** The laptop applies them whenever it writes these objects. */
   readonly edits: readonly FieldEdit[];
+  /** The lines of the file that the edits came from. */
+  readonly changes?: readonly Change[];
   /** It runs after the shared setup. */
   readonly script: Script;
   /** The variant continues this run, as the sides of a What if do. */

@@ -14,6 +14,7 @@ import type { TraceEvent } from '../../sim/trace.ts';
 import type { Judge } from '../judge.ts';
 import type { Script } from '../lesson.ts';
 import { Interpreter, type Driver, type ScriptError } from '../script.ts';
+import type { Written } from './changes.ts';
 import type { PodPlace } from './play.ts';
 
 /** A paused cluster, in the page or in Node. */
@@ -50,6 +51,7 @@ export class Lane {
   refusedLine: number | undefined;
   /** The script waits for this time. Undefined: no script is running. */
   wakeAt: Micros | undefined;
+  readonly written: Written = new Map();
   readonly #judge: Judge | undefined;
   readonly #driver: Driver;
   readonly #interpreters = new Map<number, Interpreter>();
@@ -75,6 +77,8 @@ export class Lane {
 
   see(event: TraceEvent): void {
     this.#judge?.see(event);
+    if (event.kind === 'note' && event.note.type === 'client.write' && event.note.ordinal === 0)
+      this.written.set(event.note.object, event.note.sent);
     if (event.kind !== 'output' || event.process !== TERMINAL) return;
     for (const line of event.text.split('\n').filter(Boolean)) {
       const message = JSON.parse(line) as TerminalOutput;

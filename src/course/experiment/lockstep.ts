@@ -1,10 +1,12 @@
 // The one clock of an experiment. The page, the checker and other seeds all run their clusters with it.
 import { SETUP_SESSION } from '../../cli/terminal/messages.ts';
+import { must } from '../../lib/assert.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../sim/env.ts';
 import type { InputAction } from '../../sim/session.ts';
 import { Judge } from '../judge.ts';
 import type { Script } from '../lesson.ts';
 import { bootScript, ScriptError } from '../script.ts';
+import { actionsMayCreate, unmatchedChange, withReplacedValues } from './changes.ts';
 import type { Experiment, Variant } from './experiment.ts';
 import { Lane, terminalInput, type LaneCluster } from './lane.ts';
 import type { Deed, Move } from './play.ts';
@@ -28,6 +30,8 @@ export class Lockstep {
   readonly experiment: Experiment;
   readonly lanes: readonly Lane[];
   readonly moves: Move[] = [];
+  /** After the setup, their lines include the values that they replaced. */
+  variants: readonly Variant[];
   now: Micros;
   /** The end of the setup. */
   start: Micros | undefined;
@@ -39,6 +43,7 @@ export class Lockstep {
   constructor(experiment: Experiment, clusters: readonly LaneCluster[], seed: number, now: Micros) {
     const { lesson } = experiment;
     this.experiment = experiment;
+    this.variants = experiment.variants;
     this.now = now;
     this.lanes = clusters.map((cluster) => new Lane(cluster, lesson && new Judge(lesson, seed), () => this.now));
   }
@@ -64,6 +69,8 @@ export class Lockstep {
       const total = this.#stages.length + 1;
       await this.#finishStages(() => onProgress?.(1 - this.#stages.length / total));
       await this.runTo((Math.floor(this.now / SECOND) + 1) * SECOND);
+      if (!actionsMayCreate(this.experiment)) this.#reportUnmatchedChanges();
+      this.variants = this.lanes.map(({ written }, i) => withReplacedValues(must(variants[i]), variants, written));
     }
     this.start = this.now;
   }
@@ -137,7 +144,21 @@ export class Lockstep {
           await this.#guarded(lane, lane.start(stage.scriptOf(variant), stage.session));
       }
     }
-    if (!this.#isScriptRunning) this.acting = undefined;
+    if (this.#isScriptRunning) return;
+    if (this.acting === this.experiment.actions.length - 1) this.#reportUnmatchedChanges();
+    this.acting = undefined;
+  }
+
+  #reportUnmatchedChanges(): void {
+    for (const [i, lane] of this.lanes.entries()) {
+      const error = unmatchedChange(must(this.variants[i]), lane.written);
+      if (error !== undefined && lane.failure === undefined && lane.refusal === undefined) this.#report(lane, error);
+    }
+  }
+
+  #report(lane: Lane, error: ScriptError): void {
+    if (this.start === undefined) lane.failure = error;
+    else [lane.refusal, lane.refusedLine] = [error.message, error.line];
   }
 
   async #guarded(lane: Lane, script: Promise<void>): Promise<void> {
@@ -145,8 +166,7 @@ export class Lockstep {
       await script;
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
-      if (this.start === undefined) lane.failure = error;
-      else [lane.refusal, lane.refusedLine] = [error.message, error.line];
+      this.#report(lane, error);
     }
   }
 }

@@ -1,34 +1,53 @@
 // A `variant` block: notes, machines, changed fields and commands.
-import type { FieldEdit } from '../../api/field-edit.ts';
 import { KINDS, pathOf } from '../../api/scheme.ts';
-import type { Path } from '../../lib/field-path.ts';
+import { parseTopology } from '../../cluster/topology.ts';
+import type { Path, Step } from '../../lib/field-path.ts';
 import type { Json } from '../../lib/json.ts';
 import { parseYaml } from '../../lib/yaml/index.ts';
 import type { JsonObject } from '../../sim/env.ts';
 import { statementsOf, type Block } from '../blocks.ts';
 import { machinesOf } from '../header.ts';
-import type { Command } from '../lesson.ts';
-import { readCommand, split } from '../parse-script.ts';
+import type { Command, Lesson } from '../lesson.ts';
+import { limited, readCommand, split } from '../parse-script.ts';
 import type { Reader } from '../reader.ts';
 import { linesOfField } from './difference-lines.ts';
-import type { DifferenceLine, Variant } from './experiment.ts';
+import type { Change, DifferenceLine, Variant } from './experiment.ts';
 
-export function readVariant(reader: Reader, block: Block): Variant {
+const MAX_NOTES = 400;
+/** Fields whose keys are the user's own, and may contain dots. */
+const MAPS = [
+  'annotations',
+  'labels',
+  'matchLabels',
+  'nodeSelector',
+  'data',
+  'stringData',
+  'limits',
+  'requests',
+  'hard',
+];
+
+export function readVariant(reader: Reader, block: Block, lesson: Lesson): Variant {
   const notes = block.rows.map(({ text }) => text.trim()).filter((text) => text.startsWith('#'));
+  if (notes.join('').length > MAX_NOTES) reader.fail(block.line, `its notes can have at most ${MAX_NOTES} characters`);
   const lines = notes.map((text): DifferenceLine => ({ kind: 'note', text: text.slice(1).trim() }));
-  const edits: FieldEdit[] = [];
+  const changes: Change[] = [];
   const script: Command[] = [];
   let machines: JsonObject = {};
-  for (const row of statementsOf(block)) {
+  for (const row of statementsOf(block).length === 0 ? [] : limited(reader, block)) {
     const [word, rest] = split(row);
     try {
       if (word === 'machines') {
-        machines = machinesOf(rest.text);
-        lines.push(...Object.entries(machines).flatMap(([key, value]) => linesOfField([key], undefined, value)));
+        if (lesson.recording !== undefined) throw new Error('the recording already sets the machines');
+        const own = machinesOf(rest.text);
+        machines = { ...machines, ...own };
+        parseTopology({ ...lesson.machines, ...machines });
+        lines.push(...Object.entries(own).flatMap(([key, value]) => linesOfField([key], undefined, value)));
       } else if (word === 'change' || word === 'remove') {
-        const edit = editOf(rest.text, word === 'change');
-        edits.push(edit);
-        lines.push(...linesOfField(edit.path, undefined, edit.value));
+        const { target, edit } = changeOf(rest.text, word === 'change');
+        const own = linesOfField(edit.path, undefined, edit.value);
+        changes.push({ line: row.line, target, edit, firstLine: own[0] });
+        lines.push(...own);
       } else {
         const command = readCommand(reader, row, true);
         script.push(command);
@@ -38,30 +57,44 @@ export function readVariant(reader: Reader, block: Block): Variant {
       reader.fail(row.line, error instanceof Error ? error.message : String(error));
     }
   }
-  return { name: block.words, line: block.line, lines, machines, edits, script };
+  const edits = changes.map(({ edit }) => edit);
+  return { name: block.words, line: block.line, lines, machines, edits, changes, script };
 }
 
 /** `deployment/shop [-n NAMESPACE] spec.replicas: 3` changes the object when the laptop first writes it. */
-function editOf(text: string, hasValue: boolean): FieldEdit {
-  const [, type, name, namespace = 'default', path, value] =
+function changeOf(text: string, hasValue: boolean): Pick<Change, 'target' | 'edit'> {
+  const [, type = '', name, namespace = 'default', path, value] =
     /^([\w.-]+)\/(\S+)(?:\s+-n\s+(\S+))?\s+([^\s:]+)(?::\s+(.+))?$/.exec(text) ?? [];
-  const kind = KINDS.find(({ plural, singular, shortNames }) => [plural, singular, ...shortNames].includes(type ?? ''));
-  if (kind === undefined || path === undefined || hasValue !== (value !== undefined))
+  if (path === undefined || hasValue !== (value !== undefined))
     throw new Error('expected "change deployment/shop spec.replicas: 3" or "remove deployment/shop spec.strategy"');
-  const edit = {
-    object: pathOf(kind, kind.namespaced ? namespace : undefined, name),
-    first: 0,
-    last: 0,
-    path: parsePath(path),
-  };
-  return value === undefined ? edit : { ...edit, value: parseYaml(value) as Json };
+  const word = type.toLowerCase().replace(/\..*/, '');
+  const kind = KINDS.find(({ plural, singular, shortNames }) => [plural, singular, ...shortNames].includes(word));
+  if (kind === undefined) throw new Error(`"${type}" is not a built-in kind; use kubectl patch for a custom resource`);
+  const object = pathOf(kind, kind.namespaced ? namespace : undefined, name);
+  const edit = { object, first: 0, last: 0, path: parsePath(path) };
+  return { target: `${type}/${name}`, edit: value === undefined ? edit : { ...edit, value: parseValue(value) } };
 }
 
-/** `containers[shop].ports[0].port` */
+function parseValue(text: string): Json {
+  try {
+    return parseYaml(text) as Json;
+  } catch (cause) {
+    throw new Error('the value must be YAML on one line, such as {httpGet: {port: 80}}', { cause });
+  }
+}
+
+/** `containers[shop].ports[0].port`, and `annotations[example.com/owner]` with or without its brackets. */
 function parsePath(text: string): Path {
-  return [...text.matchAll(/([^.[\]]+)|\[([^\]]+)\]/g)].map(([, key, item = '']) => {
-    if (key !== undefined) return key;
-    if (/[./]/.test(item)) return item;
-    return /^\d+$/.test(item) ? Number(item) : { name: item };
-  });
+  if (!/^[^.[\]]+(?:\.[^.[\]]+|\[[^[\]]+\])*$/.test(text))
+    throw new Error('expected a path such as spec.template.spec.containers[shop].image');
+  const path: Step[] = [];
+  for (const { 1: key, 2: item = '', index } of text.matchAll(/([^.[\]]+)|\[([^\]]+)\]/g)) {
+    const parent = path.at(-1);
+    const isInMap = MAPS.some((name) => name === parent);
+    if (key !== undefined && isInMap) return [...path, text.slice(index)];
+    if (key !== undefined) path.push(key);
+    else if (isInMap || (/[./]/.test(item) && parent !== 'env')) path.push(item);
+    else path.push(/^\d+$/.test(item) ? Number(item) : { name: item });
+  }
+  return path;
 }

@@ -112,7 +112,7 @@ async function withSeed(start: Recording, seed = start.seed): Promise<Recording>
   return seed === start.seed ? own : { ...own, seed, choices: neededChoices(own) };
 }
 
-/** Repeats the play's moves, or takes all actions in order if it has none. */
+/** Repeats the play's moves, or takes all actions in order if it has none. An action that has begun runs to its end. */
 export async function playOut({ lockstep, clusters }: Stand, { moves, duration }: Play): Promise<Outcome> {
   const { actions, from = must(lockstep.start) } = lockstep.experiment;
   const start = must(lockstep.start);
@@ -137,7 +137,8 @@ export async function playOut({ lockstep, clusters }: Stand, { moves, duration }
     else if (deed.input.kind === 'fault') last = deed.input.command;
     await lockstep.make(deed);
   }
-  await (takesAll ? lockstep.finishAction() : lockstep.runTo(start + duration));
+  if (!takesAll) await lockstep.runTo(start + duration);
+  await lockstep.finishAction();
   noteRefusals();
   const span = { from, until: lockstep.now };
   return {

@@ -23,7 +23,7 @@ import { keepCause, MAX_VISITS } from './kept-causes.ts';
 import { createKeptRecords, keepNote, keepPacket, type KeptRecords } from './kept-records.ts';
 import { createLoadHistory, keepLoad, type LoadHistory } from './load-history.ts';
 import { createBrowserHistory, foldBrowser, resetBrowser, type BrowserHistory, type PageLoad } from './page-loads.ts';
-import { createRing, push, type Ring } from './ring.ts';
+import { between, createRing, push, type Ring } from './ring.ts';
 import { endElection, faultAt, foldElection, foldFault, type ElectionSpan, type FaultSpan } from './spans.ts';
 import { foldTrips, type Trip } from './trips.ts';
 import { hostOf, type Cause, type Revision, type Schedule, type World } from './world.ts';
@@ -61,8 +61,8 @@ export interface History extends BrowserHistory, FailureHistory, KeptRecords, Lo
   readonly deletions: Ring<{ readonly at: Micros }>;
   readonly notices: Ring<Notice>;
   readonly requests: Ring<ApiRequest>;
-  /** Writes that an API server has refused. */
-  readonly refusals: Ring<{ readonly at: Micros }>;
+  /** Writes that an API server has refused, and those of kubectl that reached none. */
+  readonly refusals: Ring<{ readonly at: Micros; readonly isUser?: boolean }>;
   /** The verdicts of webhooks and policies. A plain consent is kept only after a failure. */
   readonly admissions: Ring<Admission>;
   readonly commands: Ring<Command>;
@@ -298,10 +298,16 @@ function foldNote(history: History, world: World, event: TraceEvent, note: Trace
     case 'api.request': {
       const { type: _, object: _object, ...rest } = note;
       push(history.requests, { at: event.at, source: event.source, ...rest, ...cause });
-      // Controllers meet conflicts and missing objects in their usual work.
-      if (note.code >= 400 && note.code !== 404 && note.code !== 409) push(history.refusals, { at: event.at });
+      // Controllers meet conflicts and missing objects in their usual work, and they repeat their heartbeats and reports.
+      if (note.code >= 400 && note.code !== 404 && note.code !== 409 && !/\/(leases|events|status)\b/.test(note.path))
+        push(history.refusals, { at: event.at, isUser: !note.user.startsWith('system:') });
       return;
     }
+    case 'client.end':
+      if (!note.isWrite || note.status === 0) return;
+      if (!between(history.refusals, event.at - note.took, event.at).some(({ isUser }) => isUser))
+        push(history.refusals, { at: event.at });
+      return;
     default:
       return;
   }

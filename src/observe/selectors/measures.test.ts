@@ -39,6 +39,19 @@ test('a calm branch has no trouble, and trouble outside the span does not count'
   });
 });
 
+test('a kubectl write counts as rejected once, whether or not an API server answered it', () => {
+  const end = (at: number, status: number, isWrite = true): Timed => [
+    at,
+    { type: 'client.end', client: 'kubectl', took: SECOND, status, isWrite },
+  ];
+  const lease: Timed = [
+    40,
+    { type: 'api.request', verb: 'update', path: '/leases/a', user: 'system:a', code: 500, took: 1 },
+  ];
+  const model = modelOf(end(20, 1), end(21, 0), end(22, 1, false), write(30, 403), end(30.1, 1), lease);
+  expect(measure(model, SPAN).refusedWrites).toBe(2);
+});
+
 test('all is not well while requests get a 4xx status', () => {
   expect(measure(modelOf(visit(20, 200), visit(30, 403)), SPAN).wellAfter).toBeUndefined();
   expect(measure(modelOf(visit(30, 403), visit(40, 200)), SPAN).wellAfter).toBe(20 * SECOND);

@@ -259,8 +259,9 @@ export class Comparison {
     const before = this.state.getState();
     const columns = runs.map(({ run }, i): Column => {
       const [old, { failure, refusal }] = [before.columns[i], must(lockstep.lanes[i])];
-      if (old?.run === run && old.failure === failure && old.refusal === refusal) return old;
-      return { id: must(VARIANT_IDS[i]), variant: must(this.experiment.variants[i]), run, failure, refusal };
+      const variant = must(lockstep.variants[i]);
+      if (old?.run === run && old.variant === variant && old.failure === failure && old.refusal === refusal) return old;
+      return { id: must(VARIANT_IDS[i]), variant, run, failure, refusal };
     });
     const start = lockstep.start ?? lockstep.now;
     const lead = (columns.find(({ failure }) => failure === undefined) ?? must(columns[0])).run;
