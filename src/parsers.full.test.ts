@@ -24,6 +24,7 @@ import { HtmlDocument } from './cli/terminal/browser/html.ts';
 import { HelmError } from './cli/helm/errors.ts';
 import { JsonPathError, parseJsonPath, renderJsonPath } from './lib/jsonpath.ts';
 import { GoJsonError, parseGoJson } from './cli/text/go-json-parse.ts';
+import { parsePlay, PlayError } from './course/experiment/stored-play.ts';
 import { parseRecording, RecordingError } from './recording/recording.ts';
 import { parseYaml as parseYamlBody } from './control-plane/kube-apiserver/yaml.ts';
 import { parseClaim } from './observe/queries/expression.ts';
@@ -273,6 +274,12 @@ const LANGUAGES: readonly Language[] = [
     '$a·$a=·1·0·"a"·"$a·"·(·)·[·]·{·}·;·,·.·+·-·!·/·%·?·:·??·=>·echo ·if(1)·else ·while(1)·function f()·f(·str_repeat(·?>·<?php ',
   ],
   ['recording', (text) => parseRecording(`${RECORDING.slice(0, -1)},${text}}`), [RecordingError], RECORDING_FIELDS],
+  [
+    'play of an experiment',
+    (text) => parsePlay(`{"format":"kubarium-experiment/1","seed":1,"epoch":1,"duration":9,"moves":[],${text}}`),
+    [PlayError, RecordingError],
+    '"source":{"kind":"runs","question":"","view":"apps","score":"failed","from":0,"sides":·"moves":[{"after":1,"kind":·"input","input":·"action"·"pod":·"moment":·[{},{}]·{·}·[·]·,·1·-1·null',
+  ],
   [
     'lines of a link',
     (text) => parseLinkText(`${RECORDING}\n${text}`, 'old'),

@@ -98,6 +98,10 @@ export type FromTeacher =
   /** The page shows another run. */
   | { readonly t: 'run'; readonly recording: Recording }
   | { readonly t: 'step'; readonly inputs: readonly Input[]; readonly clock: Clock }
+  /** The page shows an experiment in front of its run. `play` is its stored form, without moves. */
+  | { readonly t: 'experiment'; readonly play: string }
+  /** The experiment's new moves. The clock counts from the end of its setup. */
+  | { readonly t: 'moves'; readonly moves: readonly unknown[]; readonly clock: Clock }
   | { readonly t: 'look'; readonly look: Look | undefined }
   /** Without a question, it closes the open one. */
   | { readonly t: 'ask'; readonly question: ClassQuestion | undefined }
@@ -151,6 +155,9 @@ export type ToStudent =
   /** A recording without inputs. All its inputs follow, and then a clock. */
   | { readonly t: 'run'; readonly run: number; readonly start: Recording }
   | { readonly t: 'inputs'; readonly inputs: readonly Input[] }
+  /** It takes the place of the run. All its moves follow, and then a clock. */
+  | { readonly t: 'experiment'; readonly run: number; readonly play: string }
+  | { readonly t: 'moves'; readonly moves: readonly unknown[] }
   | { readonly t: 'clock'; readonly clock: Clock }
   | { readonly t: 'look'; readonly look: Look | undefined }
   /** Without a lab, it says that none is running. */

@@ -1,4 +1,4 @@
-// The run, lesson or assignment that a single file carries. ui/single-file/fixtures/file-1.html is an example.
+// The run, lesson, assignment or experiment that a single file carries. ui/single-file/fixtures/file-1.html is an example.
 import { isObject } from './json.ts';
 
 /** The build writes the file under this name, next to index.html and with no contents. */
@@ -6,12 +6,12 @@ export const SINGLE_FILE = 'kubarium.html';
 export const CONTENTS_ID = 'kubarium-contents';
 
 const FORMAT = 'kubarium-file/1';
-const KINDS = ['run', 'lesson', 'assignment'] as const;
+const KINDS = ['run', 'lesson', 'assignment', 'experiment'] as const;
 const ELEMENT = /(<script type="application\/json" id="kubarium-contents">)([^<]*)/;
 
 export interface Contents {
   readonly kind: (typeof KINDS)[number];
-  /** The text of the recording, lesson or assignment file, in its own format. */
+  /** The text of the recording, lesson, assignment or play, in its own format. */
   readonly text: string;
   /** The file is part of a SCORM package, so it looks for a course platform. */
   readonly isScorm?: boolean;

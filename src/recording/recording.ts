@@ -103,7 +103,7 @@ function isJson(value: unknown, depth: number): value is Json {
   return Array.isArray(value) ? value.every((item) => isJson(item, depth + 1)) : isJsonObject(value, depth);
 }
 
-function parseInput(value: unknown, index: number): Input {
+export function parseInput(value: unknown, index: number): Input {
   const bad = (what: string) => new RecordingError(`input ${index + 1} ${what}`);
   if (!isObject(value)) throw bad('is not an object');
   const at = wholeNumber(value['at'], `inputs[${index}].at`);

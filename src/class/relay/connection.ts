@@ -1,6 +1,6 @@
 import type { WebSocket } from 'ws';
 import { HEARTBEAT, type Refusal } from '../protocol.ts';
-import { encode, type HeldRun } from './held-run.ts';
+import { encode, type Broadcast } from './held-run.ts';
 
 /** A student gets no further message while so many bytes wait for the network. */
 export const MAX_BUFFERED_BYTES = 256 * 1024;
@@ -15,7 +15,7 @@ const POLICY_VIOLATION = 1008;
 export interface Latest {
   readonly state: string;
   readonly look: string;
-  readonly run: HeldRun | undefined;
+  readonly run: Broadcast | undefined;
   readonly lab?: Buffer | undefined;
 }
 
@@ -34,7 +34,7 @@ export class Connection<Socket extends Outlet = WebSocket> {
   readonly follows: boolean;
   #state = '';
   #look = '';
-  #run: HeldRun | undefined;
+  #run: Broadcast | undefined;
   #lab: Buffer | undefined;
   #nextMessage = 0;
   #clock: Buffer | undefined;
@@ -75,7 +75,7 @@ export class Connection<Socket extends Outlet = WebSocket> {
     if (run !== this.#run) this.#nextMessage = 0;
     this.#run = run;
     if (this.#nextMessage < run.messages.length) return run.messages[this.#nextMessage++];
-    if (run.clock !== this.#clock) return (this.#clock = run.clock);
+    if (run.clock !== this.#clock && run.clock.length > 0) return (this.#clock = run.clock);
     return look === this.#look ? undefined : (this.#look = look);
   }
 }

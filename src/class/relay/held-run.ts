@@ -14,54 +14,77 @@ const BEHIND_AFTER = 3_000;
 
 export const encode = (message: ToStudent): Buffer => Buffer.from(JSON.stringify(message));
 
-/** The teacher's run in the relay. All students read the same encoded messages, each at their own pace. */
-export class HeldRun {
+const tooLarge = (): Error =>
+  new Error(`This run has grown too large for a class (${MAX_RUN_BYTES >> 20} MB). Start a new cluster.`);
+
+/** What the teacher shows. All students read the same encoded messages, each at their own pace. */
+export class Broadcast {
   readonly number: number;
-  /** The message `run`, then the messages `inputs`. */
+  /** The message `run` or `experiment`, then the messages `inputs` or `moves`. */
   readonly messages: Buffer[];
   /** The newest message `clock`. */
   clock: Buffer = Buffer.alloc(0);
+  readonly #clocks: (Clock & { readonly heardAt: number })[] = [];
+  #bytes: number;
+
+  constructor(first: Extract<ToStudent, { t: 'run' | 'experiment' }>) {
+    const message = encode(first);
+    if (message.length > MAX_RUN_BYTES) throw tooLarge();
+    this.number = first.run;
+    this.messages = [message];
+    this.#bytes = message.length;
+  }
+
+  get lastClock(): Clock {
+    return must(this.#clocks.at(-1));
+  }
+
+  /** Throws an error with a message for the teacher. `now`: milliseconds. */
+  append(messages: readonly Buffer[], clock: Clock, now: number): void {
+    const bytes = messages.reduce((sum, message) => sum + message.length, this.#bytes);
+    if (bytes > MAX_RUN_BYTES) throw tooLarge();
+    this.#bytes = bytes;
+    this.messages.push(...messages);
+    this.clock = encode({ t: 'clock', clock });
+    if (this.#clocks.push({ ...clock, heardAt: now }) > MAX_CLOCKS) this.#clocks.shift();
+  }
+
+  /** Undefined: the teacher has not recently reported this moment. */
+  hashAt(at: Micros): string | undefined {
+    return this.#clocks.findLast(({ until, hash }) => until === at && hash !== '')?.hash;
+  }
+
+  /** The time that a student must have reached by now. */
+  due(now: number): Micros {
+    return (this.#clocks.findLast(({ heardAt }) => heardAt <= now - BEHIND_AFTER) ?? this.#clocks[0])?.until ?? 0;
+  }
+}
+
+/** The teacher's run, which the teacher's page gets back after a reload. */
+export class HeldRun extends Broadcast {
   readonly #start: Recording;
   readonly #inputs: Input[] = [];
-  readonly #clocks: (Clock & { readonly heardAt: number })[] = [];
-  #bytes = 0;
 
   /** Throws an error with a message for the teacher. `now`: milliseconds. */
   constructor(number: number, recording: unknown, now: number) {
-    const { inputs, ...start } = parseRecording(recording);
-    this.number = number;
-    this.#start = { ...start, inputs: [] };
-    this.messages = [encode({ t: 'run', run: number, start: this.#start })];
+    const { inputs, ...rest } = parseRecording(recording);
+    const start = { ...rest, inputs: [] };
+    super({ t: 'run', run: number, start });
+    this.#start = start;
     this.extend(inputs, { until: start.until, hash: start.hash, speed: 1, running: false }, now);
   }
 
   /** Throws an error with a message for the teacher. */
   extend(given: unknown, clock: Clock, now: number): void {
     const { inputs } = parseRecording({ ...this.#start, inputs: given });
-    const chunks = chunksOf(inputs);
-    const bytes = chunks.reduce((sum, chunk) => sum + chunk.length, this.#bytes);
-    if (bytes > MAX_RUN_BYTES || this.#inputs.length + inputs.length > MAX_INPUTS)
-      throw new Error(`This run has grown too large for a class (${MAX_RUN_BYTES >> 20} MB). Start a new cluster.`);
-    this.#bytes = bytes;
+    if (this.#inputs.length + inputs.length > MAX_INPUTS) throw tooLarge();
+    this.append(chunksOf(inputs), clock, now);
     for (const input of inputs) this.#inputs.push(input);
-    this.messages.push(...chunks);
-    this.clock = encode({ t: 'clock', clock });
-    if (this.#clocks.push({ ...clock, heardAt: now }) > MAX_CLOCKS) this.#clocks.shift();
   }
 
   state(): HeldState {
-    const clock = must(this.#clocks.at(-1));
+    const clock = this.lastClock;
     return { recording: { ...this.#start, inputs: this.#inputs, until: clock.until, hash: clock.hash }, clock };
-  }
-
-  /** Undefined: the teacher has not recently reported this moment. */
-  hashAt(at: Micros): string | undefined {
-    return this.#clocks.findLast(({ until }) => until === at)?.hash;
-  }
-
-  /** The time that a student must have reached by now. */
-  due(now: number): Micros {
-    return (this.#clocks.findLast(({ heardAt }) => heardAt <= now - BEHIND_AFTER) ?? this.#clocks[0])?.until ?? 0;
   }
 }
 

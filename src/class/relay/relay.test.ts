@@ -222,3 +222,24 @@ describe('a question', () => {
     expect((await c.last('state', ({ isHandUp }) => !isHandUp)).answer).toBeUndefined();
   });
 });
+
+it('shows an experiment in place of the run, which it keeps for the teacher', async () => {
+  const teacher = await room.teacher();
+  const early = await room.join();
+  teacher.send({ t: 'run', recording });
+  teacher.send({ t: 'experiment', play: 'the source' });
+  teacher.send({ t: 'moves', moves: ['first'], clock: clock(1) });
+  teacher.send({ t: 'moves', moves: [], clock: clock(2) });
+  teacher.send({ t: 'moves', moves: ['second'], clock: clock(3) });
+  await early.last('clock', (message) => message.clock.until === 3);
+  const late = await room.join();
+  await late.last('clock');
+  expect(late.heard.filter(({ t }) => ['run', 'experiment', 'moves', 'clock'].includes(t))).toEqual([
+    { t: 'experiment', run: 2, play: 'the source' },
+    { t: 'moves', moves: ['first'] },
+    { t: 'moves', moves: ['second'] },
+    { t: 'clock', clock: clock(3) },
+  ]);
+  const reloaded = await room.teacher();
+  expect((await reloaded.last('leading')).held?.recording).toMatchObject({ until: 5, inputs: [fault(1)] });
+});

@@ -5,6 +5,7 @@ import {
   parseClock,
   parseObject,
   parseQuestion,
+  type Clock,
   type Invitation,
   type ToStudent,
   type ToTeacher,
@@ -13,7 +14,7 @@ import { isObject } from '../../lib/json.ts';
 import { parseLab } from '../lab.ts';
 import { Ballot } from './ballot.ts';
 import { HeldLab } from './held-lab.ts';
-import { HeldRun } from './held-run.ts';
+import { Broadcast, encode, HeldRun } from './held-run.ts';
 import { Students, type Lecture } from './students.ts';
 
 /** Milliseconds between two updates of the teacher's figures, and of students whose network was full. */
@@ -36,6 +37,8 @@ export class Relay {
     ROSTER_INTERVAL,
   ).unref();
   #teacher: WebSocket | undefined;
+  /** It stays while the class sees an experiment. */
+  #run: HeldRun | undefined;
   /** The teacher's steps continue the held run. After a refused message, they would leave a gap. */
   #takesSteps = false;
   #runs = 0;
@@ -80,7 +83,7 @@ export class Relay {
     this.#lecture.hasTeacher = socket !== undefined;
     this.#takesSteps = false;
     this.#told = '';
-    if (socket !== undefined) tell(socket, { t: 'leading', held: this.#lecture.run?.state() });
+    if (socket !== undefined) tell(socket, { t: 'leading', held: this.#run?.state() });
     this.#sendRoster();
   }
 
@@ -104,18 +107,44 @@ export class Relay {
     this.#sendRoster();
   }
 
-  #obey({ t, recording, inputs, clock, look, question, fact, lab }: Readonly<Record<string, unknown>>): void {
+  /** Only the pages interpret an experiment's moves. */
+  #extend(added: unknown, clock: Clock): void {
+    const { run } = this.#lecture;
+    if (run instanceof HeldRun) return run.extend(added, clock, performance.now());
+    if (!Array.isArray(added)) throw new Error("The experiment's moves are invalid.");
+    run?.append(added.length === 0 ? [] : [encode({ t: 'moves', moves: added })], clock, performance.now());
+  }
+
+  #obey({
+    t,
+    recording,
+    inputs,
+    play,
+    moves,
+    clock,
+    look,
+    question,
+    fact,
+    lab,
+  }: Readonly<Record<string, unknown>>): void {
     const lecture = this.#lecture;
     switch (t) {
       case 'run':
         this.#takesSteps = false;
-        lecture.run = new HeldRun(++this.#runs, recording, performance.now());
+        lecture.run = this.#run = new HeldRun(++this.#runs, recording, performance.now());
+        this.#takesSteps = true;
+        return;
+      case 'experiment':
+        this.#takesSteps = false;
+        if (typeof play !== 'string') throw new Error('The experiment is invalid.');
+        lecture.run = new Broadcast({ t, run: ++this.#runs, play });
         this.#takesSteps = true;
         return;
       case 'step':
+      case 'moves':
         if (!this.#takesSteps) return;
         this.#takesSteps = false;
-        lecture.run?.extend(inputs, valid(parseClock(clock), "The run's time is invalid."), performance.now());
+        this.#extend(t === 'step' ? inputs : moves, valid(parseClock(clock), "The run's time is invalid."));
         this.#takesSteps = true;
         return;
       case 'look':

@@ -12,7 +12,7 @@ import { Admission, newTicket, type CodeCheck } from './admission.ts';
 import type { Ballot } from './ballot.ts';
 import { Connection, refuse } from './connection.ts';
 import type { HeldLab } from './held-lab.ts';
-import { encode, type HeldRun } from './held-run.ts';
+import { encode, type Broadcast } from './held-run.ts';
 
 /** The relay remembers so many students, also absent ones. */
 const MAX_TICKETS = 1_000;
@@ -20,7 +20,7 @@ const NO_LAB = encode({ t: 'lab', lab: undefined });
 
 /** The teacher's part of the class. */
 export interface Lecture {
-  run: HeldRun | undefined;
+  run: Broadcast | undefined;
   ballot: Ballot | undefined;
   /** The encoded message `look`. */
   look: string;

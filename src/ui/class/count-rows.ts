@@ -31,9 +31,11 @@ export function rowsOf({ question, counts = [], fact }: Poll): readonly CountRow
     });
   }
   if (!question.many && question.options.length <= MAX_ROWS)
-    return question.options.map(({ id }) =>
-      row([id], sum(counts.filter(({ answer }) => keyOf(answer) === keyOf([id])))),
-    );
+    return question.options.map(({ id }) => ({
+      ...row([id], sum(counts.filter(({ answer }) => keyOf(answer) === keyOf([id])))),
+      // Two variants of an experiment can share the win.
+      isFact: typeof fact === 'object' && fact.includes(id),
+    }));
   const rest = counts.length > MAX_ROWS ? counts.slice(MAX_ROWS - 1) : [];
   const rows = counts.slice(0, counts.length - rest.length).map(({ answer, count }) => row(answer, count));
   return rest.length === 0 ? rows : [...rows, { label: 'other answers', count: sum(rest), isFact: false }];

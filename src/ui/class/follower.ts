@@ -1,12 +1,14 @@
 import { create } from 'zustand';
 import type { Clock, FromStudent, Look, ToStudent } from '../../class/protocol.ts';
-import { SECOND } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
+import { closeExperiment, openExperiment, useOpenExperiment } from '../experiment/open-experiment.ts';
 import { usePlayer } from '../lessons/player.ts';
 import { branchesOf } from '../session/branches/branches.ts';
 import type { Page } from '../session/page.ts';
+import { ExperimentCopy, receivedExperiment, type ClassExperiment } from './class-experiment.ts';
 import { canContinue, received, type ClassRun } from './class-run.ts';
 import { Copy } from './copy.ts';
-import { showLook, showVeil } from './look.ts';
+import { showLook, showTime, showVeil } from './look.ts';
 
 /** Milliseconds between two reports to the teacher. */
 const REPORT_INTERVAL = 1_000;
@@ -19,12 +21,14 @@ export interface Following {
 
 export const useFollowing = create<Following>()(() => ({ standing: 'waiting', isTrying: false }));
 
-/** Keeps a student's page at the teacher's run and time. */
+/** Keeps a student's page at the teacher's run or experiment, and at the teacher's time. */
 export class Follower {
   readonly #page: Page;
   readonly #send: (message: FromStudent) => void;
   #class: ClassRun | undefined;
   #copy: Copy | undefined;
+  #experiment: ClassExperiment | undefined;
+  #experimentCopy: ExperimentCopy | undefined;
   /** The last clock that the copy has reached. */
   #reached: Clock | undefined;
   #differs = false;
@@ -36,14 +40,22 @@ export class Follower {
   constructor(page: Page, send: (message: FromStudent) => void) {
     this.#page = page;
     this.#send = send;
-    page.state.subscribe(({ run }) => {
-      if (!this.#isOpening) this.#setTrying(run !== undefined && run !== this.#copy?.run);
-    });
+    const update = (): void => {
+      const { run } = page.state.getState();
+      const open = useOpenExperiment.getState();
+      if (this.#isOpening) return;
+      if (open !== undefined) this.#setTrying(open.comparison.options.isReadOnly !== true);
+      else if (run !== undefined) this.#setTrying(run !== this.#copy?.run);
+    };
+    page.state.subscribe(update);
+    useOpenExperiment.subscribe(update);
     setInterval(() => this.#report(), REPORT_INTERVAL);
   }
 
   hear(message: ToStudent): void {
-    this.#class = received(this.#class, message);
+    this.#class = message.t === 'experiment' ? undefined : received(this.#class, message);
+    this.#experiment = receivedExperiment(this.#experiment, message);
+    this.#closeStaleExperiment();
     if (message.t === 'look') {
       this.#look = message.look;
       this.#isLookShown = false;
@@ -53,13 +65,29 @@ export class Follower {
   }
 
   tryIt(): void {
-    void branchesOf(this.#page).start({ running: true, name: 'your own' });
+    const open = useOpenExperiment.getState();
+    if (open !== undefined) void openExperiment(this.#page, open.comparison.play);
+    else void branchesOf(this.#page).start({ running: true, name: 'your own' });
   }
 
   back(): void {
     usePlayer.getState().player?.keepPlace();
+    this.#closeExperiment();
     if (this.#copy?.isClosed === false) branchesOf(this.#page).show('A');
-    else this.#setTrying(false);
+    this.#setTrying(false);
+  }
+
+  #closeStaleExperiment(): void {
+    const copy = this.#experimentCopy;
+    if (copy?.isClosed === false && copy.source.play !== this.#experiment?.play) this.#closeExperiment();
+  }
+
+  /** A run of the student's own may come to light, which doesn't mean that they have left the class. */
+  #closeExperiment(): void {
+    const wasOpening = this.#isOpening;
+    this.#isOpening = true;
+    closeExperiment();
+    this.#isOpening = wasOpening;
   }
 
   #setTrying(isTrying: boolean): void {
@@ -86,6 +114,7 @@ export class Follower {
 
   /** False: there is nothing to do now. */
   async #step(): Promise<boolean> {
+    if (this.#experiment !== undefined) return this.#stepExperiment(this.#experiment);
     const [run, copy] = [this.#class, this.#copy];
     const clock = run?.clock;
     if (run === undefined || clock === undefined) return false;
@@ -101,11 +130,35 @@ export class Follower {
       this.#reached = clock;
       this.#differs = copy.hash !== clock.hash;
     }
-    const { until, speed } = run.clock ?? clock;
-    const isBehind = until - copy.at > 3 * SECOND * (speed === 'max' ? 10 : Math.max(1, speed));
-    this.#setStanding(this.#differs ? 'differs' : isBehind ? 'behind' : 'following');
-    if (!isBehind) this.#showLook();
+    this.#compare(copy.at, run.clock ?? clock, this.#differs);
     return true;
+  }
+
+  async #stepExperiment(experiment: ClassExperiment): Promise<boolean> {
+    const [{ clock }, copy] = [experiment, this.#experimentCopy];
+    if (clock === undefined || useFollowing.getState().isTrying) return false;
+    if (copy === undefined || copy.isClosed) {
+      this.#reached = undefined;
+      this.#isLookShown = false;
+      this.#setStanding('behind');
+      this.#isOpening = true;
+      this.#experimentCopy = await ExperimentCopy.open(this.#page, experiment).finally(() => (this.#isOpening = false));
+      this.#closeStaleExperiment();
+      return true;
+    }
+    if (clock === this.#reached) return false;
+    await copy.advance(experiment, clock);
+    this.#reached = clock;
+    if (!copy.isClosed)
+      this.#compare(copy.at, experiment.clock ?? clock, clock.hash !== '' && copy.hash !== clock.hash);
+    return true;
+  }
+
+  #compare(at: Micros, { until, speed }: Clock, differs: boolean): void {
+    const isBehind = until - at > 3 * SECOND * (speed === 'max' ? 10 : Math.max(1, speed));
+    const progress = isBehind ? 'behind' : 'following';
+    this.#setStanding(differs ? 'differs' : progress);
+    if (!isBehind) this.#showLook();
   }
 
   async #open(run: ClassRun): Promise<boolean> {
@@ -133,13 +186,16 @@ export class Follower {
     const { standing, isTrying } = useFollowing.getState();
     if (this.#isLookShown || isTrying) return;
     showVeil(this.#look);
-    if (this.#copy === undefined || standing === 'behind') return;
+    const controls = useOpenExperiment.getState()?.comparison.state.getState().controls;
+    const run = controls ?? this.#copy?.run;
+    if (run === undefined || standing === 'behind') return;
     this.#isLookShown = true;
-    showLook(this.#copy.run, this.#look);
+    if (controls === undefined) showLook(run, this.#look);
+    else showTime(run, this.#look);
   }
 
   #report(): void {
-    const { source, at = 0, hash = '' } = this.#copy ?? {};
+    const { source, at = 0, hash = '' } = (this.#experiment ? this.#experimentCopy : this.#copy) ?? {};
     this.#send({ t: 'here', run: source?.number ?? 0, at, hash, isTrying: useFollowing.getState().isTrying });
   }
 }

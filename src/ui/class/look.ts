@@ -1,5 +1,6 @@
 import type { Look } from '../../class/protocol.ts';
 import type { Micros } from '../../sim/env.ts';
+import type { Comparison } from '../experiment/comparison.ts';
 import type { Run } from '../session/run.ts';
 import { useGuide, type Guide } from '../stores/guide.ts';
 import { isPast } from '../stores/trace-store.ts';
@@ -45,11 +46,22 @@ export function lookOf({ view, trace }: Run, withView: boolean): Look {
   } satisfies TeacherLook;
 }
 
+/** An experiment has nothing else to look at, so students always follow the teacher's playhead. */
+export function lookOfExperiment({ state }: Comparison): Look {
+  const shown = state.getState().controls?.trace.getState();
+  return (shown && isPast(shown) ? { at: shown.status.now } : {}) satisfies TeacherLook;
+}
+
 /** The look comes from the same server as the page's code, so it needs no checks. */
 export function showLook(run: Run, look: Look | undefined): void {
-  const { view, at }: TeacherLook = look ?? {};
+  const { view }: TeacherLook = look ?? {};
   if (view === undefined) return;
   run.view.getState().set({ selected: undefined, believer: undefined, ...view });
+  showTime(run, look);
+}
+
+export function showTime(run: Run, look: Look | undefined): void {
+  const { at }: TeacherLook = look ?? {};
   if (at === undefined) run.playhead.backToNow();
   else run.playhead.lookAt(at);
 }

@@ -1,5 +1,5 @@
 // Holds back a run from the class, or from the teacher, until its owner agrees to share the Secrets in it.
-import type { Input } from '../../sim/session.ts';
+import type { Input, InputAction } from '../../sim/session.ts';
 import { askAboutSecrets } from '../share/ask-about-secrets.tsx';
 import { importedSecrets, mayImportSecrets } from '../share/imported-secrets.ts';
 import { useTeacher } from './teacher-link.ts';
@@ -17,8 +17,8 @@ export async function allowSecretsIn(inputs: readonly Input[]): Promise<void> {
  * a new session, whose run may no longer have the Secret.
  */
 export async function waitForConsent(
-  all: readonly Input[],
-  added: readonly Input[],
+  all: readonly InputAction[],
+  added: readonly InputAction[],
   isStopped: () => boolean,
 ): Promise<void> {
   if (!mayImportSecrets(added)) return;
@@ -30,7 +30,7 @@ export async function waitForConsent(
 export const mayShareWithTeacher = (inputs: readonly Input[]): Promise<boolean> =>
   ask(inputs, 'Your teacher wants a copy of your run, and');
 
-async function ask(inputs: readonly Input[], audience: string): Promise<boolean> {
+async function ask(inputs: readonly InputAction[], audience: string): Promise<boolean> {
   const secrets = (await importedSecrets(inputs)).filter(({ text }) => !allowed.has(text));
   if (!(await askAboutSecrets(secrets, audience))) return false;
   for (const { text } of secrets) allowed.add(text);

@@ -34,7 +34,9 @@ export async function startClass(page: Page, role: string, openAddress: () => Pr
   else {
     // Students wait where they are until the replay has reached them.
     const allowOffers = declineOffers();
+    const hasExperiment = /[#&]experiment=/.test(location.hash);
     await restoreRun(page, held).finally(allowOffers);
+    if (hasExperiment) await openAddress();
   }
   lead(page, link);
 }

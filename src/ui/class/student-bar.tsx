@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import css from './class.module.css';
+import { useExperimentVote } from './experiment-poll.ts';
 import { useFollowing, type Follower, type Following } from './follower.ts';
 import { useParticipation } from './lab/participant.ts';
 import { StudentLab } from './lab/student-lab.tsx';
@@ -26,6 +27,8 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
   const poll = useStudent((student) => student.poll);
   const isOutside = useStudent((student) => student.link === 'outside');
   const { participant, showing = 'other' } = useParticipation();
+  // The experiment's columns take the answer, so the card only comes with the counts.
+  const isOnScreen = useExperimentVote(link, poll) && poll?.counts === undefined;
   const own = isOutside ? 'This is your own cluster.' : 'This is your own cluster. The class is continuing.';
   return (
     <section className={css.bar} aria-label="Class">
@@ -45,7 +48,7 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
       <span className={css.fill} />
       {!isOutside && <ServerLink href="./#answers">Questions only</ServerLink>}
       {!isOutside && <Hand link={link} />}
-      {poll !== undefined && (
+      {poll !== undefined && !isOnScreen && (
         <PollCard poll={poll}>
           <StudentPoll key={poll.number} link={link} poll={poll} />
         </PollCard>

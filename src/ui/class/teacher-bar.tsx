@@ -5,6 +5,7 @@ import { usePresentQuestion } from '../lessons/present-question.ts';
 import { idOf } from '../lessons/reports.ts';
 import css from './class.module.css';
 import { Counts, QuestionText } from './counts.tsx';
+import { useExperimentPrediction, type Prediction } from './experiment-poll.ts';
 import { TeacherLab } from './lab/teacher-lab.tsx';
 import { manifestsOf } from './manifests.ts';
 import { PollCard } from './poll-card.tsx';
@@ -43,7 +44,9 @@ const WITHHELD = 'The class is paused because of a Secret. Undo it, or start a n
 export function TeacherBar({ link }: Props): ReactNode {
   const { link: standing, invitation, roster, poll, problem, withheld, sharesView } = useTeacher();
   const trouble = withheld === undefined ? problem : WITHHELD;
-  const prediction = usePresentQuestion(({ question, fact }) => (fact === undefined ? question : undefined));
+  const inLesson = usePresentQuestion(({ question, fact }) => (fact === undefined ? question : undefined));
+  const experiment = useExperimentPrediction(link);
+  const prediction = experiment.fact === undefined ? (experiment.question ?? inLesson) : undefined;
   const [dialog, setDialog] = useState<'invitation' | 'ask'>();
   const close = (): void => setDialog(undefined);
   const ask = (question: ClassQuestion): void => link.send({ t: 'ask', question });
@@ -97,7 +100,9 @@ export function TeacherBar({ link }: Props): ReactNode {
         Ask a question
       </button>
       <TeacherLab link={link} />
-      {poll !== undefined && roster !== undefined && <TeacherPoll link={link} poll={poll} roster={roster} />}
+      {poll !== undefined && roster !== undefined && (
+        <TeacherPoll link={link} poll={poll} roster={roster} experiment={experiment} />
+      )}
       {dialog === 'invitation' && <InvitationDialog invitation={invitation} close={close} />}
       {dialog === 'ask' && <AskDialog ask={ask} close={close} />}
     </section>
@@ -151,23 +156,40 @@ function Hands({ link, hands }: Props & { readonly hands: readonly string[] }): 
   );
 }
 
-function TeacherPoll({ link, poll, roster }: Props & { readonly poll: Poll; readonly roster: Roster }): ReactNode {
-  const fact = usePresentQuestion(({ facts }) => facts[poll.question.id]);
+interface PollProps extends Props {
+  readonly poll: Poll;
+  readonly roster: Roster;
+  readonly experiment: Prediction;
+}
+
+function TeacherPoll({ link, poll, roster, experiment }: PollProps): ReactNode {
+  const isOnScreen = poll.question.id === experiment.question?.id;
+  const lessonFact = usePresentQuestion(({ facts }) => facts[poll.question.id]);
+  const fact = isOnScreen ? experiment.fact : lessonFact;
   const lacksFact = poll.counts !== undefined && poll.fact === undefined && fact !== undefined;
   useEffect(() => {
     if (lacksFact) link.send({ t: 'reveal', fact });
   }, [link, lacksFact, fact]);
+  const reveal = (
+    <button type="button" className={css.main} onClick={() => link.send({ t: 'reveal', fact })}>
+      Reveal the counts
+    </button>
+  );
+  // The experiment shows the question and its options, and its columns need the room.
+  if (isOnScreen && poll.counts === undefined)
+    return (
+      <>
+        <b>{roster.answered} answered</b>
+        {reveal}
+      </>
+    );
   return (
     <PollCard poll={poll}>
       <QuestionText poll={poll} />
       {poll.counts !== undefined && <Counts poll={poll} />}
       <div className={css.row}>
         <b className={css.fill}>{roster.answered} answered</b>
-        {poll.counts === undefined && (
-          <button type="button" className={css.main} onClick={() => link.send({ t: 'reveal', fact })}>
-            Reveal the counts
-          </button>
-        )}
+        {poll.counts === undefined && reveal}
         <button type="button" className={css.button} onClick={() => link.send({ t: 'ask', question: undefined })}>
           End the question
         </button>

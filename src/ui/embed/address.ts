@@ -4,6 +4,7 @@ import { exampleNamed, EXAMPLES, OPENING, type Example } from '../examples/examp
 import { insideOfAddress, type Inside } from '../../observe/model/cutaways.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
 import { checkedChoice } from '../../observe/series/choice.ts';
+import type { SharedPlay } from '../experiment/link.ts';
 import { recordingInLink } from '../share/run-link.ts';
 import { EMBED_VIEWS, isEmbedView, type EmbedView } from '../share/embed-views.ts';
 
@@ -12,6 +13,7 @@ type Address = Pick<URL, 'href' | 'search' | 'hash'>;
 export type Source =
   | { readonly kind: 'recording'; readonly recording: Recording }
   | { readonly kind: 'example'; readonly example: Example }
+  | { readonly kind: 'experiment'; readonly play: SharedPlay }
   | { readonly kind: 'lesson' }
   | { readonly kind: 'empty' };
 
@@ -56,6 +58,12 @@ async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'sourc
     const summary = `This run is ${duration(recording.until)} long.`;
     return { source: { kind: 'recording', recording }, title: recording.title || 'A shared run', summary };
   }
+  if (words.has('experiment')) {
+    const play = await (await import('../experiment/link.ts')).playInAddress(words);
+    const { question, variants } = (await import('../../course/experiment/source.ts')).experimentOf(play.source);
+    const summary = variants.map(({ name }) => name).join(' · ');
+    return { source: { kind: 'experiment', play }, title: question, summary };
+  }
   if (words.has('lesson') || words.has('lesson-text') || words.has('build')) {
     const { title, summary } = (await import('./lesson-header.ts')).lessonHeader(words);
     return { source: { kind: 'lesson' }, title, summary };
@@ -67,7 +75,7 @@ async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'sourc
       summary: 'Create a cluster with minikube, kind or k3d.',
     };
   const name = words.get('example') ?? (words.has('inside') ? OPENING.name : null);
-  if (name === null) throw new Error('The URL needs #r=…, #run=…, #example=NAME or #lesson=NAME.');
+  if (name === null) throw new Error('The URL needs #r=…, #run=…, #example=NAME, #experiment=NAME or #lesson=NAME.');
   const example = exampleNamed(name);
   if (example === undefined)
     throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);

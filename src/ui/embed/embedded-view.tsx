@@ -118,7 +118,7 @@ function chooseCutaway({ view }: Run, { inside }: Embedded): void {
   if (inside && view.getState().inside?.view !== inside.view) view.getState().set({ inside });
 }
 
-function refuseDialogs(run: Run): () => void {
+export function refuseDialogs(run: Run): () => void {
   return run.view.subscribe(({ dialog, toast, set }) => {
     if (dialog === undefined || dialog === 'monkey') return;
     set({ dialog: undefined });

@@ -2,19 +2,18 @@
 import { isObject } from '../../lib/json.ts';
 import { SECOND } from '../../sim/env.ts';
 import { messageOf, tell } from '../session/messages.ts';
-import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { goTo } from '../share/moments.ts';
 import { isPast } from '../stores/trace-store.ts';
 
-/** Orders wait until the run is `ready`. They only move time, so any site may give them. */
-export function obeyParent(page: Page, ready: Promise<unknown>): void {
-  let queue = ready;
+/** Orders wait until `ready` gives a way to find the shown run. They only move time, so any site may give them. */
+export function obeyParent(ready: Promise<() => Run | undefined>): void {
+  let queue: Promise<unknown> = ready;
   void ready.then(() => parent.postMessage({ kubarium: 'ready' }, '*'));
   addEventListener('message', ({ source, data }: MessageEvent<unknown>) => {
     if (source !== parent || !isObject(data) || data['kubarium'] === undefined || data['kubarium'] === 'ready') return;
-    queue = queue.then(() => {
-      const { run } = page.state.getState();
+    queue = queue.then(async () => {
+      const run = (await ready)();
       return run && obey(run, data).catch((error: unknown) => tell(run, messageOf(error), true));
     });
   });

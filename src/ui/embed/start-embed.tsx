@@ -9,10 +9,11 @@ import { messageOf } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
 import { optionsOfRecording } from '../session/options.ts';
 import { createPage, type Page } from '../session/page.ts';
+import type { Run } from '../session/run.ts';
 import { modeOfView } from '../share/embed-views.ts';
 import { showMoment } from '../share/moments.ts';
 import { parseView } from '../share/shared-view.ts';
-import type { Embedded } from './address.ts';
+import type { Embedded, Source } from './address.ts';
 import { EmbeddedView } from './embedded-view.tsx';
 import { obeyParent } from './remote-control.ts';
 
@@ -28,11 +29,18 @@ export function startEmbed(root: HTMLElement, embedded: Embedded): void {
   const whole = createPage(hub, undefined);
   // One thread needs no shared memory, and leaves room for the other frames of a deck.
   const page: Page = Object.assign(whole, { open: inOneThread(whole.open) });
-  const opening = open(page, embedded).catch((error: unknown) =>
-    page.fail({ title: 'This frame could not be opened', text: messageOf(error) }),
-  );
+  const { source } = embedded;
+  const ownRun = (): Run | undefined => page.state.getState().run;
+  const starting =
+    source.kind === 'experiment'
+      ? import('./embedded-experiment.tsx').then((code) => code.openEmbeddedExperiment(page, source.play))
+      : open(page, source, embedded).then(() => ownRun);
+  const opening = starting.catch((error: unknown) => {
+    page.fail({ title: 'This frame could not be opened', text: messageOf(error) });
+    return ownRun;
+  });
   void opening.then(() => useReady.setState(true, true));
-  obeyParent(page, opening);
+  obeyParent(opening);
   renderPage(
     root,
     <Root page={page}>
@@ -46,7 +54,11 @@ function inOneThread(open: Page['open']): Page['open'] {
   return (options, ...rest) => open({ ...options, placement: 'in-thread' }, ...rest);
 }
 
-async function open(page: Page, { source, view, browser }: Embedded): Promise<void> {
+async function open(
+  page: Page,
+  source: Exclude<Source, { kind: 'experiment' }>,
+  { view, browser }: Embedded,
+): Promise<void> {
   if (source.kind === 'lesson')
     return (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
   const chosen = modeOfView(view);

@@ -112,7 +112,16 @@ export class Comparison {
   get play(): Play {
     const { moves, now, start } = this.#stand.lockstep;
     if (start === undefined || this.state.getState().phase !== 'ready') return this.#opened;
-    return { ...this.#opened, moves: [...moves], duration: now - start };
+    // A move takes a microsecond, which may not have passed yet.
+    return { ...this.#opened, moves: [...moves], duration: Math.max(now - start, (moves.at(-1)?.after ?? -1) + 1) };
+  }
+
+  /** Stands for all runs at the end of `play`. Empty while they are on their way there. */
+  get hash(): string {
+    const { runs, lockstep } = this.#stand;
+    const ends = runs.filter((_, i) => lockstep.lanes[i]?.failure === undefined).map(({ run }) => run.work.end);
+    const end = (lockstep.start ?? NaN) + this.play.duration;
+    return ends.every(({ until }) => until === end) ? ends.map(({ hash }) => hash.slice(0, 16)).join('') : '';
   }
 
   get pace(): SharedPace {

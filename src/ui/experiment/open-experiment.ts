@@ -1,20 +1,24 @@
 // Puts an experiment in front of the user's run, which is paused until they leave.
 import { createElement, type ComponentType } from 'react';
 import { create } from 'zustand';
-import type { Play, Source } from '../../course/experiment/play.ts';
+import type { Play } from '../../course/experiment/play.ts';
 import { must } from '../../lib/assert.ts';
 import type { Recording } from '../../sim/session.ts';
 import { closeDrill } from '../drill/open-drill.ts';
 import { optionsOf, optionsOfRecording } from '../session/options.ts';
 import { pauseRun, type Page } from '../session/page.ts';
-import { optionsFromUrl } from '../share/share-link.ts';
-import { EXPERIMENTS } from '../examples/experiments.ts';
 import { Comparison, type ComparisonOptions } from './comparison.ts';
+import { keepPlay } from './kept-play.ts';
+import { shortFragment } from './link.ts';
 import { ExperimentContext, type OpenExperiment } from './use-comparison.ts';
 
 export interface OpeningOptions extends ComparisonOptions {
   /** The address that returns when the user leaves. Default: the present one. */
   readonly previousUrl?: string | undefined;
+  /** The present address leads to this experiment. */
+  readonly keepsAddress?: boolean;
+  /** It gets no address, and a reload forgets it. */
+  readonly isTransient?: boolean;
   /** Default: the whole page, with its bar. */
   readonly Frame?: ComponentType;
   /** Continues a column as an ordinary run. Default: it replaces the page's run. */
@@ -26,38 +30,26 @@ export const useOpenExperiment = create<OpenExperiment | undefined>()(() => unde
 
 let closeOpen: (() => void) | undefined;
 
-export const newPlay = (source: Source, seed = 1): Play => ({
-  source,
-  seed,
-  epoch: Date.now() * 1_000,
-  moves: [],
-  duration: 0,
-});
+/** Closes the experiment, and leaves the page's run and address to the caller. */
+export const closeExperiment = (): void => closeOpen?.();
 
-/** Opens `#experiment=NAME`. Throws if the address is invalid. */
-export async function openExperimentAddress(home: Page, words: URLSearchParams, previousUrl = ''): Promise<void> {
-  const name = words.get('experiment');
-  const entry = EXPERIMENTS.find((known) => known.name === name);
-  if (entry === undefined)
-    throw new Error(`experiment must be one of ${EXPERIMENTS.map((known) => known.name).join(', ')}: got ${name}`);
-  const seed = words.has('seed') ? optionsFromUrl(`seed=${words.get('seed')}`, false).seed : entry.seed;
-  await openExperiment(home, newPlay({ kind: 'file', name: entry.name, text: await entry.load() }, seed), {
-    previousUrl,
-  });
-}
+export { newPlay } from './link.ts';
 
 /** Throws if the experiment's file has a mistake. */
 export async function openExperiment(home: Page, play: Play, options: OpeningOptions = {}): Promise<OpenExperiment> {
   const { previousUrl = location.href, continueWith = (recording: Recording) => continueAlone(home, recording) } =
     options;
+  const hash = options.keepsAddress ? location.hash : `#${shortFragment(play)}`;
   // The clusters boot while the screen's code loads.
   const comparison = new Comparison(must(home.hub), play, options);
   const Frame = options.Frame ?? (await import('../frame/experiment-page.tsx')).ExperimentPage;
   closeOpen?.();
   closeDrill();
   const resumeRun = pauseRun(home);
+  const forget = options.isTransient ? undefined : keepPlay(comparison, hash);
   const close = (): void => {
     closeOpen = undefined;
+    forget?.();
     unsubscribe();
     unwatch?.();
     comparison.close();
@@ -83,7 +75,6 @@ export async function openExperiment(home: Page, play: Play, options: OpeningOpt
       const recording = comparison.state.getState().columns[index]?.run.work.recording();
       if (recording === undefined) return;
       close();
-      if (/[#&]experiment=/.test(location.hash)) history.replaceState(null, '', location.pathname + location.search);
       continueWith(recording, index);
     },
   };

@@ -36,6 +36,8 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
   if (isSingleFile(text)) return (await import('../single-file/open-contents.ts')).openContents(page, contentsOf(text));
   if (/^\s*\{/.test(text) && /"format"\s*:\s*"kubarium-assignment\//.test(text))
     return (await import('../homework/open-assignment.ts')).openAssignment(page, text);
+  if (/^\s*\{/.test(text) && /"format"\s*:\s*"kubarium-experiment\//.test(text))
+    return (await import('../experiment/link-opening.ts')).openPlayText(page, text);
   if (text.trimStart().startsWith('{') && /"format"\s*:\s*"kubarium\//.test(text))
     return openShared(page, parseRecording(text));
   if (only !== undefined && isProgressFile(text)) return takeProgress(run, only[1]);

@@ -10,7 +10,7 @@ import { ExperimentScreen } from '../experiment/experiment-screen.tsx';
 import { useComparisonState, useExperiment } from '../experiment/use-comparison.ts';
 import { FaultTools } from '../palette/fault-tools.tsx';
 import { PALETTE_COMMANDS } from '../palette/palette-commands.ts';
-import { RunContext, useRun, useTrace } from '../session/use-run.ts';
+import { RunContext, useRun, useTrace, useView } from '../session/use-run.ts';
 import { enterTerminal } from '../session/terminal-lines.ts';
 import { promptOf, type Turn } from '../session/terminals.ts';
 import { TouchKeys } from '../terminal/touch-keys.tsx';
@@ -32,6 +32,7 @@ import { LAYOUT_COMMANDS, TIME_COMMANDS } from './page-commands.ts';
 import { MemoryNotice } from './start.tsx';
 
 const Terminal = late(async () => (await import('../terminal/terminal.tsx')).TerminalScreen);
+const ShareDialog = late(async () => (await import('../experiment/share-dialog.tsx')).ExperimentShareDialog);
 
 const SEARCH = opens('Search the commands', 'commands', 'Control+K');
 const BACK_TO_NOW: Command = { name: 'Leave the past', key: 'Escape', act: ({ run }) => run.playhead.backToNow() };
@@ -69,6 +70,7 @@ function Frame(): ReactNode {
     (): Command => ({ name: 'Show or hide the terminal', label: 'Terminal', act: () => setOpened(!hasTerminal) }),
     [hasTerminal],
   );
+  const isSharing = useView(({ dialog }) => dialog === 'share');
   useCommands(COMMANDS);
   useCommands(SETTINGS);
   useShortcuts();
@@ -84,6 +86,7 @@ function Frame(): ReactNode {
       <Dialogs />
       <Boundary part="This dialog">
         <CourseDialogs />
+        {isSharing && <ShareDialog />}
       </Boundary>
       <Narrator />
     </div>

@@ -114,7 +114,7 @@ async function openAddress(page: Page, previousUrl?: string): Promise<void> {
     if (words.has('exam'))
       return await (await import('../exam/open-exam.ts')).openExamAddress(page, words, previousUrl);
     if (words.has('experiment'))
-      return await (await import('../experiment/open-experiment.ts')).openExperimentAddress(page, words, previousUrl);
+      return await (await import('../experiment/link-opening.ts')).openExperimentAddress(page, words, previousUrl);
     const drill = words.get('drill');
     if (drill !== null) {
       void import('../drill/open-drill.ts').then(({ openDrillAddress }) => openDrillAddress(page, drill));

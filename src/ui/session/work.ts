@@ -97,6 +97,10 @@ export class Work {
     this.state = createStore(() => ({ files, drafts, title, actions: 0 }));
   }
 
+  get end(): Pick<Recording, 'until' | 'hash'> {
+    return this.#end;
+  }
+
   /** `start`: the hub's recording of the run at its start. */
   begin(start: Recording): void {
     this.#start = start;

@@ -12,9 +12,11 @@ export const needsItsKeys = ({ inputs }: Recording): boolean =>
 /** The HTML for a slide. Its address passes through no chat, so it may be longer than a link. */
 export function iframeText(recording: Recording, view: EmbedView): string {
   if (isTooLarge(recording)) throw new Error('This run is too large to embed. Save it as a file.');
-  const source = attribute(linkTo(withOtherKeys(recording), `embed.html?view=${view}`));
-  const title = attribute(recording.title ?? 'A Kubarium run');
-  return `<iframe src="${source}" title="${title}" width="960" height="540" loading="lazy" style="border: 0"></iframe>`;
+  return iframeOf(linkTo(withOtherKeys(recording), `embed.html?view=${view}`), recording.title ?? 'A Kubarium run');
+}
+
+export function iframeOf(address: string, title: string): string {
+  return `<iframe src="${attribute(address)}" title="${attribute(title)}" width="960" height="540" loading="lazy" style="border: 0"></iframe>`;
 }
 
 /** Slides are often public. They must not give away the keys that open this page's gateway. */

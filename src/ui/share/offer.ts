@@ -1,6 +1,6 @@
 // Turns the shown run into what the user gives away.
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
-import type { Recording } from '../../sim/session.ts';
+import type { InputAction, Recording } from '../../sim/session.ts';
 import { thousands } from '../../observe/selectors/time-text.ts';
 import type { Run } from '../session/run.ts';
 import { isPast } from '../stores/trace-store.ts';
@@ -22,13 +22,17 @@ export function sharedRecording({ work, trace, view, state }: Run, title: string
   return { ...titled, ...moment, view: { ...recording.view, ...viewJson(view.getState()) } };
 }
 
-export function isTooLarge({ inputs }: Recording): boolean {
+export function isTooLarge({ inputs }: { readonly inputs: readonly InputAction[] }): boolean {
   return inputs.reduce((sum, input) => sum + (input.kind === 'text' ? input.text.length : 1), 0) > MAX_INPUT_TEXT;
 }
 
-/** A link, or the reason why only a file will do. */
-export function offerLink(recording: Recording): { readonly link: string } | { readonly reason: string } {
-  const link = isTooLarge(recording) ? undefined : linkTo(recording);
+type Offer = { readonly link: string } | { readonly reason: string };
+
+export const offerLink = (recording: Recording): Offer =>
+  offerOf(isTooLarge(recording) ? undefined : linkTo(recording));
+
+/** The link, or the reason why only a file will do. Undefined: there is too much to even try. */
+export function offerOf(link: string | undefined): Offer {
   if (link !== undefined && link.length <= MAX_LINK_LENGTH) return { link };
   const size =
     link === undefined

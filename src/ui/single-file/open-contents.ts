@@ -8,6 +8,7 @@ import { openShared } from '../share/open-shared.ts';
 export async function openContents(page: Page, { kind, text }: Contents): Promise<void> {
   if (kind === 'run') return openShared(page, parseRecording(text), true);
   if (kind === 'assignment') return (await import('../homework/open-assignment.ts')).openAssignment(page, text);
+  if (kind === 'experiment') return (await import('../experiment/link-opening.ts')).openPlayText(page, text);
   history.replaceState(null, '', `#${fragmentOf({ text })}`);
   return (await import('../lessons/open-lesson.ts')).openLessonAddress(page, location.hash);
 }

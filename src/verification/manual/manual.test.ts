@@ -152,6 +152,7 @@ function parameters(): string {
     ],
     ['`example`', 'the name of an [example](course.md#the-examples)', ''],
     ['`experiment`', 'the name of an [experiment](experiments.md); combines with `seed`', ''],
+    ['`play`', 'what you did in the experiment, from **Share**', ''],
     ['`mystery`', "the seed of an example's [mystery](faults.md#a-mystery)", ''],
     ['`tour`', '`architecture`: the [guided tour](cutaways.md#use-it-in-class)', ''],
     ['`inside`', 'the name of a [cutaway](cutaways.md)', ''],
