@@ -6,6 +6,7 @@ import { verdictOf } from '../../course/experiment/score.ts';
 import { measure } from '../../observe/selectors/measures.ts';
 import type { Comparison, ComparisonState } from '../experiment/comparison.ts';
 import { useOpenExperiment } from '../experiment/open-experiment.ts';
+import { hasTaken, winnersAmong } from '../experiment/outcome.ts';
 import { useStudent } from './student-link.ts';
 import { useTeacher } from './teacher-link.ts';
 
@@ -27,9 +28,7 @@ function questionOf({ experiment: { question, variants, actions }, play }: Compa
 
 const hasEnded = ({ experiment, state }: Comparison): boolean => {
   const { phase, moves, acting } = state.getState();
-  const isTaken = (_: unknown, index: number): boolean =>
-    moves.some((move) => move.kind === 'action' && move.index === index);
-  return phase === 'ready' && acting === undefined && experiment.actions.every(isTaken);
+  return phase === 'ready' && acting === undefined && experiment.actions.every((_, i) => hasTaken(moves, i));
 };
 
 function winnersOf({ experiment, state, play }: Comparison): Vote | undefined {
@@ -40,7 +39,7 @@ function winnersOf({ experiment, state, play }: Comparison): Vote | undefined {
   );
   const { winners } = verdictOf(experiment, results, true);
   if (winners.length === 0) return undefined;
-  return winners.length === results.filter(Boolean).length ? [SAME] : winners.map(String);
+  return winnersAmong(winners, results).length === 0 ? [SAME] : winners.map(String);
 }
 
 export interface Prediction {

@@ -8,7 +8,7 @@ import type { Files } from '../session/laptop-files.ts';
 import { tell } from '../session/messages.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
-import { MAX_RECORDING_MB, openShared } from '../share/open-shared.ts';
+import { isPlayFile, MAX_RECORDING_MB, openShared } from '../share/open-shared.ts';
 import { download } from '../base/save-file.ts';
 import { closeDialog } from '../widgets/modal.tsx';
 import { installCommand } from './install-command.ts';
@@ -36,8 +36,7 @@ export async function takeFiles(page: Page, run: Run, picked: readonly Picked[])
   if (isSingleFile(text)) return (await import('../single-file/open-contents.ts')).openContents(page, contentsOf(text));
   if (/^\s*\{/.test(text) && /"format"\s*:\s*"kubarium-assignment\//.test(text))
     return (await import('../homework/open-assignment.ts')).openAssignment(page, text);
-  if (/^\s*\{/.test(text) && /"format"\s*:\s*"kubarium-experiment\//.test(text))
-    return (await import('../experiment/link-opening.ts')).openPlayText(page, text);
+  if (isPlayFile(text)) return (await import('../experiment/link-opening.ts')).openPlayText(page, text);
   if (text.trimStart().startsWith('{') && /"format"\s*:\s*"kubarium\//.test(text))
     return openShared(page, parseRecording(text));
   if (only !== undefined && isProgressFile(text)) return takeProgress(run, only[1]);

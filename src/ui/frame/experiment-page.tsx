@@ -1,5 +1,6 @@
 // An experiment with the page's bar, keys, terminal and dialogs.
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { singleFile } from '../base/single-file.ts';
 import { useTheme } from '../base/theme.ts';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
@@ -8,8 +9,10 @@ import { opens, useCommands, type Command } from '../commands/registry.ts';
 import { TOGGLE_CHARACTER_KEYS, useShortcuts } from '../commands/shortcuts.ts';
 import { ExperimentScreen } from '../experiment/experiment-screen.tsx';
 import { useComparisonState, useExperiment } from '../experiment/use-comparison.ts';
+import { DropZone } from '../files/drop-zone.tsx';
 import { FaultTools } from '../palette/fault-tools.tsx';
 import { PALETTE_COMMANDS } from '../palette/palette-commands.ts';
+import { keepForOffline } from '../saved-work/offline.ts';
 import { RunContext, useRun, useTrace, useView } from '../session/use-run.ts';
 import { enterTerminal } from '../session/terminal-lines.ts';
 import { promptOf, type Turn } from '../session/terminals.ts';
@@ -71,6 +74,7 @@ function Frame(): ReactNode {
     [hasTerminal],
   );
   const isSharing = useView(({ dialog }) => dialog === 'share');
+  useEffect(() => void (singleFile ?? comparison.settled().then(keepForOffline)), [comparison]);
   useCommands(COMMANDS);
   useCommands(SETTINGS);
   useShortcuts();
@@ -82,6 +86,7 @@ function Frame(): ReactNode {
         <ExperimentScreen tools={!isReadOnly && <FaultTools />} />
       </Boundary>
       {hasTerminal && <TerminalPane takesFocus={isOpened === true} />}
+      <DropZone take={undefined} />
       <Toast />
       <Dialogs />
       <Boundary part="This dialog">

@@ -12,6 +12,8 @@ import { parseView } from './shared-view.ts';
 
 export const MAX_RECORDING_MB = 200;
 
+export const isPlayFile = (text: string): boolean => /^\s*\{\s*"format"\s*:\s*"kubarium-experiment\//.test(text);
+
 type Wish = 'play' | 'moment';
 
 /** The card that greets the receiver of a run. */

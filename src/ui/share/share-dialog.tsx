@@ -17,7 +17,7 @@ import { mayShare } from './ask-about-secrets.tsx';
 import { CopiedText } from './copied-text.tsx';
 import { ExportButton, saveSingleFile } from './export-button.tsx';
 import { offerLink, sharedRecording } from './offer.ts';
-import { MAX_RECORDING_MB, openShared } from './open-shared.ts';
+import { isPlayFile, MAX_RECORDING_MB, openShared } from './open-shared.ts';
 import { EMBED_VIEWS, viewOfMode } from './embed-views.ts';
 import css from './share.module.css';
 import { Slides } from './slides.tsx';
@@ -130,7 +130,9 @@ function OpenFile(): ReactNode {
   const load = async (file: File): Promise<void> => {
     run.view.getState().set({ toast: undefined });
     if (file.size > MAX_RECORDING_MB * 1_000_000) throw new Error(`The file is larger than ${MAX_RECORDING_MB} MB.`);
-    const recording = parseRecording(dataOf(decodeText(new Uint8Array(await file.arrayBuffer()))));
+    const text = dataOf(decodeText(new Uint8Array(await file.arrayBuffer())));
+    if (isPlayFile(text)) return (await import('../experiment/link-opening.ts')).openPlayText(page, text);
+    const recording = parseRecording(text);
     closeDialog(run);
     await openShared(page, recording);
   };
