@@ -25,6 +25,7 @@ const MAX_FOLDER_FILES = 1_000;
 const MAX_SUSPECTS = 8;
 const MAX_TIME = 180 * MINUTE;
 const MAX_MISTAKES = 50;
+const MAX_SHOWN_MISTAKES = 3;
 
 export interface Parsed {
   /** Undefined: the text has a mistake. */
@@ -35,6 +36,13 @@ export interface Parsed {
 export function parseLesson(text: string): Parsed {
   const { value, mistakes } = readFileText(text, readLesson);
   return { lesson: value, mistakes };
+}
+
+/** The first few, for somebody who has opened the file. */
+export function mistakesText(kind: 'lesson' | 'experiment', mistakes: readonly Mistake[]): string {
+  const lines = new Set(mistakes.map(({ line, message }) => `Line ${line}: ${message}`));
+  const count = mistakes.length === 1 ? 'an error' : `${mistakes.length} errors`;
+  return [`This ${kind} has ${count}.`, ...[...lines].slice(0, MAX_SHOWN_MISTAKES)].join('\n');
 }
 
 /** Applies the limits that lessons and experiments share. There is no value if the text has a mistake. */

@@ -62,6 +62,7 @@ export interface Outcome {
   readonly results: Results;
   /** From the end of the setup. */
   readonly duration: Micros;
+  readonly until: Micros;
   readonly hashes: readonly string[];
   /** Why the setup or a move failed, with the line of the experiment's file. */
   readonly errors: readonly (readonly Mistake[])[];

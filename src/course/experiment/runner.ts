@@ -121,6 +121,7 @@ export async function playOut({ lockstep, clusters }: Stand, { moves, duration }
   const errors = lockstep.lanes.map(({ failure }) =>
     failure ? [{ line: failure.line, message: failure.message }] : [],
   );
+  for (const [i, { failure }] of lockstep.lanes.entries()) if (failure) clusters[i]?.mishaps.push('The setup');
   let last = '';
   const noteRefusals = (): void => {
     for (const [i, lane] of lockstep.lanes.entries()) {
@@ -144,6 +145,7 @@ export async function playOut({ lockstep, clusters }: Stand, { moves, duration }
   return {
     results: clusters.map((cluster, i) => (lockstep.lanes[i]?.failure ? undefined : measure(cluster, span))),
     duration: lockstep.now - start,
+    until: lockstep.now,
     hashes: clusters.map(({ cluster }) => cluster.hash()),
     errors,
     mishaps: clusters.map(({ mishaps }) => mishaps),

@@ -3,6 +3,7 @@ import { parseTopology, topologyJson } from '../../cluster/topology.ts';
 import { editsInput } from '../../proof/fields/tested-change.ts';
 import { withNeededFormat } from '../../recording/format.ts';
 import type { Recording } from '../../sim/session.ts';
+import { mistakesText } from '../parse.ts';
 import type { Experiment } from './experiment.ts';
 import { parseExperiment } from './parse.ts';
 import type { Play, Source } from './play.ts';
@@ -27,7 +28,7 @@ export function experimentOf(source: Source): Experiment {
   }
   const { experiment, mistakes } = parseExperiment(source.text);
   if (experiment !== undefined) return experiment;
-  throw new Error(mistakes.map(({ line, message }) => `Line ${line}: ${message}.`).join(' '));
+  throw new Error(mistakesText('experiment', mistakes));
 }
 
 /** The run of each variant up to the moment at which its setup begins. They all end at the same time. */

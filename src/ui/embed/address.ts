@@ -52,20 +52,23 @@ export async function readAddress({ search, hash }: Address): Promise<Embedded> 
   };
 }
 
+async function readExperiment(words: URLSearchParams): Promise<Pick<Embedded, 'source' | 'title' | 'summary'>> {
+  const play = await (await import('../experiment/link.ts')).playInAddress(words);
+  const { question, variants } = (await import('../../course/experiment/source.ts')).experimentOf(play.source);
+  const summary = variants.map(({ name }) => name).join(' · ');
+  return { source: { kind: 'experiment', play }, title: question, summary };
+}
+
 async function readSource(words: URLSearchParams): Promise<Pick<Embedded, 'source' | 'title' | 'summary'>> {
   const recording = recordingInLink(words);
   if (recording !== undefined) {
     const summary = `This run is ${duration(recording.until)} long.`;
     return { source: { kind: 'recording', recording }, title: recording.title || 'A shared run', summary };
   }
-  if (words.has('experiment')) {
-    const play = await (await import('../experiment/link.ts')).playInAddress(words);
-    const { question, variants } = (await import('../../course/experiment/source.ts')).experimentOf(play.source);
-    const summary = variants.map(({ name }) => name).join(' · ');
-    return { source: { kind: 'experiment', play }, title: question, summary };
-  }
+  if (words.has('experiment')) return readExperiment(words);
   if (words.has('lesson') || words.has('lesson-text') || words.has('build')) {
-    const { title, summary } = (await import('./lesson-header.ts')).lessonHeader(words);
+    const { kind, title, summary } = (await import('./lesson-header.ts')).lessonHeader(words);
+    if (kind === 'experiment') return readExperiment(words);
     return { source: { kind: 'lesson' }, title, summary };
   }
   if (words.get('empty') === 'true')

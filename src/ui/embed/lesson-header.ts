@@ -1,5 +1,5 @@
+import { parseLessonOrExperiment } from '../../course/experiment/parse.ts';
 import type { Header } from '../../course/lesson.ts';
-import { parseLesson } from '../../course/parse.ts';
 import { sourceOf } from '../lessons/address.ts';
 import { COURSE } from '../lessons/catalogue.ts';
 
@@ -11,7 +11,7 @@ export function lessonHeader(words: URLSearchParams): Header {
     if (entry === undefined) throw new Error(`There is no lesson "${source.name}".`);
     return entry;
   }
-  const { lesson, mistakes } = parseLesson(source.text);
+  const { lesson, mistakes } = parseLessonOrExperiment(source.text);
   if (lesson !== undefined) return lesson;
   throw new Error(`This lesson has an error on line ${mistakes[0]?.line}: ${mistakes[0]?.message}`);
 }

@@ -11,7 +11,7 @@ import { Markdown } from '../widgets/markdown.tsx';
 import type { Column } from './comparison.ts';
 import css from './experiment-screen.module.css';
 import { conclusionText, deliberate, hasTaken, predictionText, winnersAmong } from './outcome.ts';
-import { SeedsButton } from './seeds.tsx';
+import { SeedsButton, SeedsSummary } from './seeds.tsx';
 import { useComparisonState, useExperiment } from './use-comparison.ts';
 import { leadOf, useReading } from './use-reading.ts';
 import { VariantColumn } from './variant-column.tsx';
@@ -188,7 +188,7 @@ function Foot({ verdict, more }: { readonly verdict: string | undefined; readonl
       {problem === undefined && phase !== 'preparing' && (
         <p data-verdict>
           <b>{verdict ?? `Every action happens in ${all} clusters.`}</b>{' '}
-          {more || 'The clusters differ in nothing but the lines shown.'}
+          {more || 'The clusters differ in nothing but the lines shown.'} <SeedsSummary />
         </p>
       )}
       <UnseenFaults putBacks={[]} />

@@ -3,9 +3,11 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { Play, Source } from '../../course/experiment/play.ts';
 import { parsePlay, playText, type StoredPlay } from '../../course/experiment/stored-play.ts';
+import { parseHeader } from '../../course/header.ts';
 import { seal, unseal } from '../../lib/sealed-text.ts';
 import type { Micros } from '../../sim/env.ts';
 import { EXPERIMENTS, type ExperimentEntry } from '../examples/experiments.ts';
+import { sourceOf } from '../lessons/address.ts';
 import { LINK_DICTIONARY } from '../share/link-dictionary.ts';
 import { MAX_LINK_BYTES } from '../share/run-link.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
@@ -23,6 +25,8 @@ export const newPlay = (source: Source, seed = 1): Play => ({
   moves: [],
   duration: 0,
 });
+
+export const playOfFile = (text: string): Play => newPlay({ kind: 'file', text }, parseHeader(text)?.seed);
 
 const editionOf = (text: string): string => bytesToHex(sha256(utf8ToBytes(text))).slice(0, 8);
 
@@ -59,6 +63,8 @@ export function fragmentOf(play: Play, moment?: Micros): string {
 export async function playInAddress(words: URLSearchParams): Promise<SharedPlay> {
   const sealed = words.get('play');
   if (sealed !== null) return playInText(unseal(sealed, { maxBytes: MAX_LINK_BYTES, dictionary: LINK_DICTIONARY }));
+  const source = sourceOf(words);
+  if ('text' in source) return playOfFile(source.text);
   const entry = entryNamed(words.get('experiment') ?? '');
   const seed = words.has('seed') ? optionsFromUrl(`seed=${words.get('seed')}`, false).seed : entry.seed;
   return newPlay({ kind: 'file', name: entry.name, text: await entry.load() }, seed);

@@ -1,10 +1,105 @@
-import type { ReactNode } from 'react';
+// Try five more seeds: repeats the play in workers, so that nobody mistakes luck for a result.
+import { useEffect, type ReactNode } from 'react';
+import { createStore, useStore, type StoreApi } from 'zustand';
+import type { Outcome } from '../../course/experiment/play.ts';
+import { rangeOf } from '../../course/experiment/score.ts';
+import { startsOf } from '../../course/experiment/source.ts';
+import { must } from '../../lib/assert.ts';
+import { messageOf } from '../session/messages.ts';
+import { replayPool } from '../session/replay-pool.ts';
+import type { Comparison } from './comparison.ts';
+import { deliberate, hasTaken } from './outcome.ts';
+import { seedsText } from './seeds-text.ts';
+import css from './seeds.module.css';
+import { useComparisonState, useExperiment } from './use-comparison.ts';
 
-/** A variant's range over all tried seeds. */
-export function SeedRange(_: { readonly index: number }): ReactNode {
-  return null;
+const MORE = 5;
+
+interface Seeds {
+  /** The first has the page's own seed, which tells the moves that fail anyway from those that another seed can't repeat. */
+  readonly outcomes: readonly Outcome[];
+  readonly text: string;
+  readonly search: { readonly stop: AbortController; readonly done: number; readonly total: number } | undefined;
+}
+
+const NONE: Seeds = { outcomes: [], text: '', search: undefined };
+const stores = new WeakMap<Comparison, StoreApi<Seeds>>();
+
+function useSeeds(): StoreApi<Seeds> {
+  const { comparison } = useExperiment();
+  if (!stores.has(comparison))
+    stores.set(
+      comparison,
+      createStore(() => NONE),
+    );
+  return must(stores.get(comparison));
+}
+
+async function trySeeds({ play: shown, experiment }: Comparison, store: StoreApi<Seeds>): Promise<void> {
+  const play = deliberate(shown.moves).length === 0 ? { ...shown, moves: [] } : shown;
+  const first = must(startsOf(experiment, play)[0]).seed;
+  const stop = new AbortController();
+  let done = 0;
+  const total = MORE + 1;
+  store.setState({ search: { stop, done, total } });
+  const playSeed = async (seed: number): Promise<Outcome> => {
+    const outcome = await replayPool.run((replayer) => replayer.playSeed(play, seed), stop.signal);
+    if (!stop.signal.aborted) store.setState({ search: { stop, done: ++done, total } });
+    return outcome;
+  };
+  try {
+    const outcomes = await Promise.all(Array.from({ length: total }, (_, i) => playSeed(first + i)));
+    const isComplete = play.moves.length === 0 || experiment.actions.every((_, i) => hasTaken(play.moves, i));
+    if (!stop.signal.aborted)
+      store.setState({ outcomes, text: seedsText(experiment, outcomes, isComplete), search: undefined });
+  } catch (error) {
+    if (!stop.signal.aborted) store.setState({ ...NONE, text: `The other seeds could not run. ${messageOf(error)}` });
+    stop.abort();
+  }
+}
+
+function forget(store: StoreApi<Seeds>): void {
+  store.getState().search?.stop.abort();
+  store.setState(NONE);
 }
 
 export function SeedsButton(): ReactNode {
-  return <button type="button">Try five more seeds</button>;
+  const { comparison } = useExperiment();
+  const store = useSeeds();
+  const search = useStore(store, (seeds) => seeds.search);
+  const isReady = useComparisonState(({ phase }) => phase === 'ready');
+  // Undo prepares the clusters again.
+  const moves = useComparisonState((state) => deliberate(state.moves).length);
+  useEffect(() => () => forget(store), [store, moves, isReady]);
+  const onClick = (): void => {
+    if (search !== undefined) forget(store);
+    else if (isReady) void trySeeds(comparison, store);
+  };
+  return (
+    <button type="button" className={css.button} aria-disabled={!isReady} onClick={onClick}>
+      {search ? `Stop (${search.done} of ${search.total} seeds)` : 'Try five more seeds'}
+      {search && <progress value={search.done || undefined} max={search.total} aria-hidden />}
+    </button>
+  );
+}
+
+/** A variant's range over all tried seeds. */
+export function SeedRange({ index }: { readonly index: number }): ReactNode {
+  const { score } = useExperiment().comparison.experiment;
+  const outcomes = useStore(useSeeds(), (seeds) => seeds.outcomes);
+  const range = rangeOf(
+    score,
+    index,
+    outcomes.map(({ results }) => results),
+  );
+  return range && <p className={css.range} data-seed-range>{`${outcomes.length} seeds: ${range}`}</p>;
+}
+
+export function SeedsSummary(): ReactNode {
+  const text = useStore(useSeeds(), (seeds) => seeds.text);
+  return (
+    <span role="status" className={css.summary} data-seeds>
+      {text}
+    </span>
+  );
 }

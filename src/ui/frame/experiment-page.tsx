@@ -7,6 +7,7 @@ import { CommandMenu } from '../commands/command-menu.tsx';
 import { NEXT_PANE, usePaneKeys } from '../commands/pane-keys.ts';
 import { opens, useCommands, type Command } from '../commands/registry.ts';
 import { TOGGLE_CHARACTER_KEYS, useShortcuts } from '../commands/shortcuts.ts';
+import { EditButton } from '../experiment/edit-button.tsx';
 import { ExperimentScreen } from '../experiment/experiment-screen.tsx';
 import { useComparisonState, useExperiment } from '../experiment/use-comparison.ts';
 import { DropZone } from '../files/drop-zone.tsx';
@@ -83,7 +84,7 @@ function Frame(): ReactNode {
     <div className={css.page} data-layout={isPhone ? 'phone' : layout}>
       <Bar terminal={terminal} hasTerminal={hasTerminal} />
       <Boundary part="The experiment">
-        <ExperimentScreen tools={!isReadOnly && <FaultTools />} />
+        <ExperimentScreen tools={!isReadOnly && <FaultTools />} buttons={<EditButton />} />
       </Boundary>
       {hasTerminal && <TerminalPane takesFocus={isOpened === true} />}
       <DropZone take={undefined} />

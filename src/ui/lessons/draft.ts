@@ -10,6 +10,19 @@ let unsaved: string | undefined;
 /** The stored text that this tab's editor continues, and so may overwrite. Another tab may have stored a different one since. */
 let continued: string | undefined;
 
+/** The editor shows it when it next opens, and sets the draft aside. */
+let offered: string | undefined;
+
+export function offerText(text: string): void {
+  offered = text;
+}
+
+export function takeOfferedText(): string | undefined {
+  const text = offered;
+  offered = undefined;
+  return text;
+}
+
 /** The text of the teacher's lesson in the editor. Undefined: there is none. */
 export function readDraft(): string | undefined {
   return (unsaved ?? recall(KEY)) || undefined;

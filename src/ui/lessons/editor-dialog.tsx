@@ -1,12 +1,14 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { draftOf } from '../../course/draft.ts';
+import { parseLessonOrExperiment } from '../../course/experiment/parse.ts';
+import { isExperiment } from '../../course/header.ts';
 import type { Mistake } from '../../course/lesson.ts';
-import { parseLesson } from '../../course/parse.ts';
 import { MAX_LINK_LENGTH } from '../../lib/sealed-text.ts';
 import app from '../widgets/app.module.css';
 import { download } from '../base/save-file.ts';
 import { closeDialog, complain, Modal } from '../widgets/modal.tsx';
 import { Markdown } from '../widgets/markdown.tsx';
+import { EXPERIMENTS } from '../examples/experiments.ts';
 import { PAGES } from '../help/pages.ts';
 import type { Run } from '../session/run.ts';
 import { usePage, useRun } from '../session/use-run.ts';
@@ -16,7 +18,7 @@ import { linkWith } from '../base/single-file.ts';
 import { ExportButton, saveSingleFile } from '../share/export-button.tsx';
 import { fragmentOf } from './address.ts';
 import css from './dialogs.module.css';
-import { continueDraft, forgetEarlierDraft, keepDraft, readDraft, setDraftAside } from './draft.ts';
+import { continueDraft, forgetEarlierDraft, keepDraft, readDraft, setDraftAside, takeOfferedText } from './draft.ts';
 import { EarlierDrafts } from './earlier-drafts.tsx';
 import { FileButton } from './file-button.tsx';
 import { createLessonCode, type LessonCode } from './lesson-code.ts';
@@ -24,9 +26,15 @@ import { openLesson } from './open-lesson.ts';
 import { usePlayer } from './player.ts';
 import { useCheck, type Check } from './use-check.ts';
 
-const FORMAT = PAGES.filter(({ file }) => ['write-a-lesson.md', 'lesson-format.md'].includes(file))
-  .map(({ text }) => text)
-  .join('\n');
+const textOfPage = (name: string): string => PAGES.find(({ file }) => file === name)?.text ?? '';
+
+/** The parts of the manual beside the text. */
+const FORMAT = {
+  lesson: `${textOfPage('write-a-lesson.md')}\n${textOfPage('lesson-format.md')}`,
+  experiment: `${textOfPage('experiments.md').replace(/^[^]*?^## (?=Write your own)/m, '# ')}\n${textOfPage('lesson-format.md')}`,
+};
+
+type Kind = keyof typeof FORMAT;
 
 function textOfRun({ work, view }: Run): string {
   const recording = work.recording();
@@ -57,7 +65,8 @@ export function EditorDialog(): ReactNode {
     code.current = made;
     return () => made.dispose();
   }, [first]);
-  const parsed = useMemo(() => parseLesson(text), [text]);
+  const parsed = useMemo(() => parseLessonOrExperiment(text), [text]);
+  const kind = useMemo((): Kind => (isExperiment(text) ? 'experiment' : 'lesson'), [text]);
   const check = lastCheck?.text === text ? lastCheck : undefined;
   const mistakes = check?.report?.mistakes ?? parsed.mistakes;
   useEffect(() => code.current?.mark(mistakes), [mistakes]);
@@ -72,16 +81,20 @@ export function EditorDialog(): ReactNode {
     if (!isCopy && keepDraft(next)) forgetEarlierDraft(next);
     if (isKept) setNote((warning) => warning || 'Your previous text is under Earlier drafts.');
   };
+  useEffect(() => {
+    const offered = takeOfferedText();
+    if (offered !== undefined) replace(offered);
+  });
   return (
-    <Modal title="Write a lesson">
+    <Modal title={kind === 'lesson' ? 'Write a lesson' : 'Write an experiment'}>
       <div className={css.editor}>
         {/* Escape closes the editor's own popups first. The draft is safe in either case. */}
         <div ref={place} className={css.code} />
         <div className={css.side}>
           <EarlierDrafts current={text} open={(earlier) => replace(earlier, false)} />
-          <Findings mistakes={mistakes} check={check} goTo={(line) => code.current?.goTo(line)} />
+          <Findings kind={kind} mistakes={mistakes} check={check} goTo={(line) => code.current?.goTo(line)} />
           <article aria-label="Lesson format" tabIndex={0}>
-            <Markdown text={FORMAT} topLevel={3} actionOf={() => undefined} />
+            <Markdown text={FORMAT[kind]} topLevel={3} actionOf={() => undefined} />
           </article>
         </div>
       </div>
@@ -97,19 +110,22 @@ export function EditorDialog(): ReactNode {
 }
 
 interface FindingsProps {
+  readonly kind: Kind;
   readonly mistakes: readonly Mistake[];
   readonly check: Check | undefined;
   readonly goTo: (line: number) => void;
 }
 
-function Findings({ mistakes, check, goTo }: FindingsProps): ReactNode {
+function Findings({ kind, mistakes, check, goTo }: FindingsProps): ReactNode {
   const count = mistakes.length === 1 ? '1 error' : `${mistakes.length} errors`;
   const fine =
-    check === undefined ? 'No errors found. Choose Check to run the lesson as a test.' : 'The lesson passed the check.';
+    check === undefined
+      ? `No errors found. Choose Check to run the ${kind} as a test.`
+      : `The ${kind} passed the check.`;
   const isRunning = check !== undefined && check.report === undefined;
   return (
     <section className={css.findings} aria-label="mistakes" tabIndex={0}>
-      <b role="status">{isRunning ? 'Checking the lesson.' : mistakes.length > 0 ? count : fine}</b>
+      <b role="status">{isRunning ? `Checking the ${kind}.` : mistakes.length > 0 ? count : fine}</b>
       {isRunning && <progress aria-label="check" />}
       {isRunning && <small>{check.doing}</small>}
       <ul>
@@ -140,10 +156,15 @@ function Sources({ replace }: { readonly replace: (text: string) => void }): Rea
       complain(run, error);
     }
   };
+  const fromExperiment = (): void =>
+    void EXPERIMENTS[0]?.load().then(replace, (error: unknown) => complain(run, error));
   return (
     <>
       <button type="button" className={app.button} onClick={fromRun}>
         Start from this run
+      </button>
+      <button type="button" className={app.button} onClick={fromExperiment}>
+        Start an experiment
       </button>
       {open !== undefined && (
         <button type="button" className={app.button} onClick={() => replace(open)}>

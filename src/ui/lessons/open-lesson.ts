@@ -1,8 +1,9 @@
 import { MINOR_VERSIONS, parseMinorVersion, type MinorVersion } from '../../api/releases.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { supersededText, supersededTextFor } from '../../course/editions.ts';
+import { isExperiment } from '../../course/header.ts';
 import { lessonTextFor } from '../../course/kubernetes-version.ts';
-import { parseLesson } from '../../course/parse.ts';
+import { mistakesText, parseLesson } from '../../course/parse.ts';
 import { must } from '../../lib/assert.ts';
 import type { Recording } from '../../sim/session.ts';
 import { useBookmark } from '../saved-work/bookmark.ts';
@@ -22,7 +23,6 @@ import { isStored, keptPlace, NO_HELP, parsePlace, type Place } from './place.ts
 import { Player, usePlayer } from './player.ts';
 import { storedPlaces } from './stored-places.ts';
 
-const MAX_SHOWN_MISTAKES = 3;
 export const CONTINUED = 'The lesson has resumed where you left off.';
 
 interface Choices extends Partial<Pick<Opening, 'seed' | 'placement'>> {
@@ -45,6 +45,7 @@ export async function openLesson(page: Page, source: Source, seed?: number, resu
   const { run } = page.state.getState();
   const placement = run?.options.fixed === true ? run.options.placement : undefined;
   try {
+    if ('text' in source && isExperiment(source.text)) return await openExperimentFile(page, source.text);
     const opening = await load(source, { placement, ...(seed === undefined ? {} : { seed }) });
     if (isOpen(opening)) return returnToLesson();
     const kept = await storedLesson(opening);
@@ -55,6 +56,16 @@ export async function openLesson(page: Page, source: Source, seed?: number, resu
   } catch (error) {
     showList(page, messageOf(error));
   }
+}
+
+async function openExperimentFile(page: Page, text: string): Promise<void> {
+  const [{ playOfFile }, { openExperiment }] = await Promise.all([
+    import('../experiment/link.ts'),
+    import('../experiment/open-experiment.ts'),
+  ]);
+  const { run } = page.state.getState();
+  await openExperiment(page, playOfFile(text));
+  run?.view.getState().set({ dialog: undefined });
 }
 
 /** Opens a lesson of the course, in the variant that the student worked on last. */
@@ -133,6 +144,9 @@ export async function openLessonAddress(page: Page, hash: string): Promise<void>
   const words = new URLSearchParams(hash.slice(1));
   if (words.get('lesson') === '') return showList(page);
   try {
+    const source = sourceOf(words);
+    if ('text' in source && isExperiment(source.text))
+      return await (await import('../experiment/link-opening.ts')).openExperimentAddress(page, words);
     const opening = await loadAddress(hash);
     let kept = page.state.getState().opened === 0 ? keptLesson(opening) : undefined;
     // Otherwise this visit would overwrite the place of an earlier one.
@@ -212,12 +226,9 @@ export async function load(source: Source, { seed, placement, version, hash }: C
   const { text, superseded } =
     'text' in source ? { text: source.text, superseded: undefined } : await textsOf(source.name, version, hash);
   const { lesson, mistakes } = parseLesson(text);
-  if (lesson === undefined) {
-    const lines = new Set(mistakes.map(({ line, message }) => `Line ${line}: ${message}`));
-    const shown = [...lines].slice(0, MAX_SHOWN_MISTAKES);
-    const count = mistakes.length === 1 ? 'an error' : `${mistakes.length} errors`;
-    throw new Error([`This lesson has ${count}.`, ...shown].join('\n'));
-  }
+  if (isExperiment(text))
+    throw new Error('This is an experiment, which has no goals to track or grade. Open it and use Share instead.');
+  if (lesson === undefined) throw new Error(mistakesText('lesson', mistakes));
   const isDraft = name === undefined && text === readDraft();
   return { lesson, text, superseded, name, isDraft, seed: seed ?? lesson.seed, placement };
 }
