@@ -1,16 +1,12 @@
-import { spawn, type ChildProcess } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Browser, type BrowserContextOptions, type Locator, type Page } from '@playwright/test';
 import config from '../playwright.config.ts';
 import type { ToStudent } from '../src/class/protocol.ts';
 import { student, type Peer } from '../src/class/relay/class.testing.ts';
 import { fragmentOf } from '../src/ui/lessons/address.ts';
+import { startClassServer, type ClassServer } from './class-server.ts';
 import { booted, closeAllPages, dropFile, run, type ClusterPage } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { waitForOutput } from './processes.ts';
 import { passTime, recordingOf, statusOf } from './session.ts';
 
 /** Under a name, a page from plain http is no secure context, as in a real class. */
@@ -20,22 +16,9 @@ const args = [...(launchOptions?.args ?? []), '--no-proxy-server', `--host-resol
 test.use({ launchOptions: { ...launchOptions, args } });
 
 const CROWD = 100;
-const folder = mkdtempSync(join(tmpdir(), 'kubarium-class-'));
-let server: ChildProcess | undefined;
+let server: ClassServer | undefined;
 test.afterAll(closeAllPages);
-test.afterAll(() => {
-  server?.kill();
-  rmSync(folder, { recursive: true });
-});
-
-async function startServer() {
-  const flags = `--port 0 --class --class-address 127.0.0.1 --class-port 0 --class-name ${NAME}`.split(' ');
-  server = spawn(process.execPath, ['scripts/start.mjs', ...flags, '--kubeconfig', join(folder, 'kubeconfig')]);
-  const printed = await waitForOutput(server, /(Kubarium: [^]*read and alter its traffic)/);
-  const [, own = '', address = '', code = '', link = ''] =
-    /Kubarium: (\S+)[^]*open (\S+) and type the code (\w+)[^]*█[^]*link: (\S+)/.exec(printed) ?? [];
-  return { own, address, code, link, port: Number(new URL(address).port) };
-}
+test.afterAll(() => server?.stop());
 
 const problems: string[] = [];
 
@@ -193,7 +176,9 @@ async function predictInLesson(teacher: Page, laptop: Page, phone: Page): Promis
 }
 
 test('a class follows its teacher, answers, tries things, and outlasts lost connections', async ({ browser }) => {
-  const { own, address, code, link, port } = await startServer();
+  server = await startClassServer(NAME);
+  const { own, address, code, link } = server;
+  const port = Number(new URL(address).port);
   const [teacher, laptop] = [await newPage(browser), await newPage(browser)];
   const phone = await newPage(browser, { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
   await teacher.goto(`${own}#controlPlanes=1&workers=1&placement=in-thread`);

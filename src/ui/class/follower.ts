@@ -9,6 +9,7 @@ import { ExperimentCopy, receivedExperiment, type ClassExperiment } from './clas
 import { canContinue, received, type ClassRun } from './class-run.ts';
 import { Copy } from './copy.ts';
 import { showLook, showTime, showVeil } from './look.ts';
+import { namesRun } from './student-link.ts';
 
 /** Milliseconds between two reports to the teacher. */
 const REPORT_INTERVAL = 1_000;
@@ -48,7 +49,10 @@ export class Follower {
       else if (run !== undefined) this.#setTrying(run !== this.#copy?.run);
     };
     page.state.subscribe(update);
-    useOpenExperiment.subscribe(update);
+    useOpenExperiment.subscribe(() => {
+      update();
+      queueMicrotask(() => void this.#drive());
+    });
     setInterval(() => this.#report(), REPORT_INTERVAL);
   }
 
@@ -138,6 +142,11 @@ export class Follower {
     const [{ clock }, copy] = [experiment, this.#experimentCopy];
     if (clock === undefined || useFollowing.getState().isTrying) return false;
     if (copy === undefined || copy.isClosed) {
+      // The student has followed a link, whose code may still be loading.
+      if (copy !== undefined && namesRun(location.hash)) {
+        this.#setTrying(true);
+        return false;
+      }
       this.#reached = undefined;
       this.#isLookShown = false;
       this.#setStanding('behind');

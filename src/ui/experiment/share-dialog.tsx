@@ -59,30 +59,22 @@ export function ExperimentShareDialog(): ReactNode {
       {label}
     </button>
   );
-  const choice = (label: string, value: boolean): ReactNode => (
-    <label className={css.check}>
-      <input
-        type="radio"
-        name="opens-at"
-        checked={isFromStart === value}
-        onChange={() => {
-          setFromStart(value);
-          setOffer(undefined);
-        }}
-      />
-      {label}
-    </label>
-  );
   return (
     <Modal title="Share this experiment">
       <div className={css.share}>
-        {hasBegun ? (
-          <div role="radiogroup" aria-label="Where it opens" className={css.field}>
-            {choice('At this moment, with everything you did', false)}
-            {choice('At the start', true)}
-          </div>
-        ) : (
-          <p>Others get the same clusters, and can try it for themselves.</p>
+        <p>Others get the same clusters, and can try the experiment for themselves.</p>
+        {hasBegun && (
+          <label className={css.check}>
+            <input
+              type="checkbox"
+              checked={!isFromStart}
+              onChange={() => {
+                setFromStart(!isFromStart);
+                setOffer(undefined);
+              }}
+            />
+            Open it at this moment, with everything you did
+          </label>
         )}
         <div className={css.buttons}>
           {button('Copy a link', copyLink, reason === undefined)}

@@ -119,6 +119,8 @@ function Bar({ terminal, hasTerminal }: { readonly terminal: Command; readonly h
   );
   const [undo, close] = commands;
   useCommands(commands);
+  // In a live class, the teacher closes it.
+  const words = comparison.options.isReadOnly ? BAR_COMMANDS : [...BAR_COMMANDS, close];
   return (
     <header className={bar.bar}>
       <Brand />
@@ -128,13 +130,13 @@ function Bar({ terminal, hasTerminal }: { readonly terminal: Command; readonly h
         {!isNarrow && (
           <>
             <CommandButton command={terminal} className={bar.word} aria-expanded={hasTerminal} />
-            {[...BAR_COMMANDS, close].map((command) => (
+            {words.map((command) => (
               <CommandButton key={command.name} command={command} className={bar.word} />
             ))}
           </>
         )}
         <FullScreenButton className={bar.tool} />
-        <CommandMenu label="Menu" groups={[isNarrow ? [terminal, ...BAR_COMMANDS, close] : [], [SEARCH, theme]]} />
+        <CommandMenu label="Menu" groups={[isNarrow ? [terminal, ...words] : [], [SEARCH, theme]]} />
       </div>
     </header>
   );

@@ -1,0 +1,239 @@
+// An experiment in links, embeds, the single file and a live class.
+import { readFile } from 'node:fs/promises';
+import { expect, test, type Browser, type Locator, type Page } from '@playwright/test';
+import { playText } from '../src/course/experiment/stored-play.ts';
+import { seal } from '../src/lib/sealed-text.ts';
+import { LINK_DICTIONARY } from '../src/ui/share/link-dictionary.ts';
+import { startClassServer } from './class-server.ts';
+import { booted, closeAllPages, SMALL } from './cluster-page.ts';
+import { pauseRun } from './session.ts';
+import { fileUrl, look, save, watchProblems } from './single-file.ts';
+
+test.afterAll(closeAllPages);
+
+const QUESTION = 'Which strategy survives a broken image?';
+const text = `---
+kind: experiment
+title: ${QUESTION}
+machines: controlPlanes=1 workers=1 cloud=true
+---
+
+~~~setup
+kubectl create deployment web --image=nginx
+kubectl expose deployment web --port=80 --type=LoadBalancer
+run 10s
+visit http://203.0.113.100/ every 250ms
+~~~
+
+~~~variant Recreate
+change deployment/web spec.strategy: {type: Recreate}
+~~~
+
+~~~variant RollingUpdate
+# The default.
+~~~
+
+~~~action Break it
+kubectl set image deployment/web nginx=nginx:none
+run 5s
+~~~
+`;
+const PLAY = playText({ source: { kind: 'file', text }, seed: 1, epoch: 1767225600000000, moves: [], duration: 0 });
+const TINY = `#experiment=&play=${seal(PLAY, { dictionary: LINK_DICTIONARY })}`;
+
+type Screen = Pick<Page, 'getByRole' | 'locator'>;
+
+const button = (page: Screen, name: string): Locator => page.getByRole('button', { name, exact: true });
+const ready = (page: Screen): Promise<void> => page.locator('main[aria-busy=false]').waitFor();
+const verdict = (page: Screen): Locator => page.locator('[data-verdict]');
+const clock = (page: Screen): Locator => page.locator('header output');
+const newPage = async (browser: Browser): Promise<Page> => (await browser.newContext()).newPage();
+
+async function breakIt(page: Screen): Promise<void> {
+  await button(page, 'Break it').click();
+  await button(page, 'Pause').waitFor();
+  await button(page, 'Skip the wait').click();
+  await expect(verdict(page)).toContainText('Only B lost no requests.');
+  await button(page, 'Run').waitFor();
+}
+
+/** The time, and the score of each column. */
+async function figuresOf(page: Screen): Promise<string> {
+  const columns = await page.getByRole('region', { name: /^[AB]: / }).allTextContents();
+  return [await clock(page).textContent(), ...columns.map((column) => /\d+\s*of \d+ failed/.exec(column)?.[0])].join();
+}
+
+const expectFigures = (page: Screen, figures: string): Promise<void> =>
+  expect.poll(() => figuresOf(page)).toBe(figures);
+
+test('a link and a reload bring back the moves and their results', async ({ page, browser }) => {
+  await page.goto(`/${TINY}`);
+  await ready(page);
+  await button(page, 'B').click();
+  await breakIt(page);
+  const figures = await figuresOf(page);
+  expect(figures).toMatch(/,[1-9]\d*\s*of \d+ failed,0\s*of/);
+  await button(page, 'Share').click();
+  await button(page, 'Copy a link').click();
+  const link = await page.getByRole('textbox', { name: 'link to this experiment' }).inputValue();
+  await look(page, 'reach-share');
+
+  const recipient = await newPage(browser);
+  await recipient.goto(link);
+  await page.reload();
+  await expectFigures(recipient, figures);
+  await expectFigures(page, figures);
+  await expect(page.getByText('You predicted B').first()).toBeVisible();
+  await expect(recipient.getByText('You predicted')).toBeHidden();
+
+  await button(page, 'Close').click();
+  await page.reload();
+  await button(page, 'Share').waitFor();
+  await expect(page.getByText(QUESTION)).toBeHidden();
+});
+
+test('students see all columns, and their predictions are a poll', async ({ page: teacher, browser }) => {
+  const server = await startClassServer();
+  try {
+    const [student, phone] = [await newPage(browser), await newPage(browser)];
+    const bar = teacher.getByRole('region', { name: 'Class', exact: true });
+    await teacher.goto(server.own + TINY);
+    await student.goto(server.link);
+    await phone.setViewportSize({ width: 390, height: 844 });
+    await phone.goto(server.link);
+    await phone.getByRole('radio', { name: 'No difference' }).check();
+    await button(phone, 'Answer').click();
+    await button(student, 'B').click();
+    await expect(bar).toContainText('2 answered');
+    await ready(teacher);
+    await look(teacher, 'reach-teacher-asks');
+    await look(student, 'reach-student-asked');
+
+    await button(teacher, 'Reveal the counts').click();
+    await breakIt(teacher);
+    const figures = await figuresOf(teacher);
+    await expectFigures(student, figures);
+    await expect(phone.getByText("The run's answer: B · RollingUpdate")).toBeVisible();
+    await expect(student.getByText("You're following the class.")).toBeVisible();
+    await look(teacher, 'reach-teacher-result');
+    await look(student, 'reach-student-result');
+    await look(phone, 'reach-phone-result');
+
+    await student.reload();
+    await expectFigures(student, figures);
+    await expect(student.getByText('You predicted B, and you were right.').first()).toBeVisible();
+    await button(teacher, 'Undo').click();
+    await expect(verdict(student)).toContainText('Every action happens');
+
+    await button(teacher, 'Open this cluster').first().click();
+    await expect(student.getByRole('main', { name: /of the cluster$/ })).toBeVisible();
+    await expect(phone.getByText('Questions will appear here.')).toBeVisible();
+  } finally {
+    server.stop();
+  }
+});
+
+test('a class goes from a run to an experiment and back, across reloads @sweep', async ({ page: teacher, browser }) => {
+  const server = await startClassServer();
+  try {
+    const student = await newPage(browser);
+    const bar = teacher.getByRole('region', { name: 'Class', exact: true });
+    const map = student.getByRole('main', { name: /of the cluster$/ });
+    const following = student.getByText("You're following the class.");
+    await teacher.goto(server.own + SMALL);
+    await booted(teacher);
+    await pauseRun(teacher);
+    await student.goto(server.link);
+    await expect(following).toBeVisible();
+    await teacher.evaluate((hash) => (location.hash = hash), TINY);
+    await ready(teacher);
+    await button(student, 'A').click();
+    await breakIt(teacher);
+    const figures = await figuresOf(teacher);
+    await expectFigures(student, figures);
+
+    await button(teacher, 'Step back').click();
+    await expect(clock(teacher)).toHaveAttribute('title', /earlier/);
+    await expect(clock(student)).toHaveText((await clock(teacher).textContent()) ?? '');
+    await teacher.keyboard.press('Escape');
+    await expectFigures(student, figures);
+
+    await button(student, 'Try it yourself').click();
+    await expect(bar).toContainText('1 trying');
+    await ready(student);
+    await button(student, 'Undo').click();
+    await expect(verdict(student)).toContainText('Every action happens');
+    await button(student, 'Back to the class').click();
+    await expectFigures(student, figures);
+
+    await teacher.reload();
+    await expectFigures(teacher, figures);
+    await expect(bar).toContainText('1 answered');
+    await expect(bar.getByText('1 here', { exact: true })).toBeVisible();
+
+    await button(student, 'Open this cluster').last().click();
+    await expect(bar).toContainText('1 trying');
+    await button(student, 'Back to the class').click();
+    await expectFigures(student, figures);
+
+    await teacher.evaluate(() => (location.hash = 'experiment=rollout'));
+    await button(student, 'Roll out 2.0').waitFor();
+    await expect(bar).toContainText('0 answered');
+    await button(teacher, 'Close').click();
+    await expect(map).toBeVisible();
+    await expect(following).toBeVisible();
+    await expect(bar).not.toContainText('answered');
+  } finally {
+    server.stop();
+  }
+});
+
+test('an embed waits behind its poster, and obeys its slide @sweep', async ({ page, baseURL }) => {
+  await page.setContent(`<iframe title="a" src="${baseURL}/embed.html${TINY}" width="960" height="540"></iframe>`);
+  const frame = page.frameLocator('iframe');
+  await expect(frame.getByRole('heading')).toHaveText(QUESTION);
+  expect(page.workers()).toEqual([]);
+  await button(frame, 'Run').click();
+  await ready(frame);
+  const send = (kubarium: string) => page.evaluate((order) => frames[0]?.postMessage(order, '*'), { kubarium });
+  await send('play');
+  await button(frame, 'Pause').waitFor();
+  await send('pause');
+  await button(frame, 'Run').waitFor();
+  await breakIt(frame);
+  await look(page, 'reach-embed');
+  const [full] = await Promise.all([
+    page.context().waitForEvent('page'),
+    button(frame, 'Open this cluster').first().click(),
+  ]);
+  expect(full.url()).toContain(`${baseURL}/#r=`);
+  await expect(verdict(frame)).toBeVisible();
+});
+
+test('a saved file carries the experiment, also without a network @sweep', async ({ page, browser }) => {
+  await page.goto(`/${TINY}`);
+  await ready(page);
+  await breakIt(page);
+  const figures = await figuresOf(page);
+  await button(page, 'Share').click();
+  const json = await readFile(await save(page, 'Save as a file'), 'utf8');
+  const html = await save(page, 'Save Kubarium with this experiment');
+  await page.close();
+
+  const offline = await (await browser.newContext({ offline: true })).newPage();
+  const problems = watchProblems(offline);
+  await offline.goto(fileUrl(html));
+  await expectFigures(offline, figures);
+  await button(offline, 'Try five more seeds').click();
+  await expect(offline.locator('[data-seeds]')).toContainText('B did best on all 6 seeds');
+
+  await offline.evaluate(() => (location.hash = 'experiment=rollout'));
+  await button(offline, 'Roll out 2.0').waitFor();
+  await offline.evaluate((content) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([content], 'experiment.kubarium.json'));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+  }, json);
+  await expectFigures(offline, figures);
+  expect(problems).toEqual([]);
+});
