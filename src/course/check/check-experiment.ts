@@ -39,7 +39,7 @@ export async function checkExperiment(
     outcomes.push(outcome);
   }
   const summary = summaryOf(experiment, outcomes);
-  return { mistakes: summary.mistakes, measured: [...measured, ...summary.measured] };
+  return { mistakes: summary.mistakes, measured: [...summary.measured, ...measured] };
 }
 
 const narrator = (listener: (text: string) => void) => (event: TraceEvent, variant: number) => {

@@ -1,4 +1,4 @@
-import { LATEST_VERSION } from '../../api/releases.ts';
+import type { MinorVersion } from '../../api/releases.ts';
 import { parseTopology, topologyJson } from '../../cluster/topology.ts';
 import { editsInput } from '../../proof/fields/tested-change.ts';
 import { withNeededFormat } from '../../recording/format.ts';
@@ -7,6 +7,9 @@ import { mistakesText } from '../parse.ts';
 import type { Experiment } from './experiment.ts';
 import { parseExperiment } from './parse.ts';
 import type { Play, Source } from './play.ts';
+
+/** It doesn't follow new releases, because files and links must keep their results. */
+const DEFAULT_VERSION: MinorVersion = '1.36';
 
 /** Throws if a file has a mistake. */
 export function experimentOf(source: Source): Experiment {
@@ -36,7 +39,7 @@ export function startsOf({ lesson, variants }: Experiment, { seed, epoch }: Pick
   const until = Math.max(lesson?.recording?.until ?? 0, ...variants.map(({ recording }) => recording?.until ?? 0));
   return variants.map(({ recording = lesson?.recording, machines, edits }) => {
     if (recording === undefined) {
-      const topology = topologyJson(parseTopology({ version: LATEST_VERSION, ...lesson?.machines, ...machines }));
+      const topology = topologyJson(parseTopology({ version: DEFAULT_VERSION, ...lesson?.machines, ...machines }));
       return { format: 'kubarium/2', seed, epoch, topology, inputs: [], until, hash: '' };
     }
     const { story: _story, ...rest } = recording;

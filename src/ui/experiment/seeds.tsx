@@ -19,10 +19,12 @@ interface Seeds {
   /** The first has the page's own seed, which tells the moves that fail anyway from those that another seed can't repeat. */
   readonly outcomes: readonly Outcome[];
   readonly text: string;
-  readonly search: { readonly stop: AbortController; readonly done: number; readonly total: number } | undefined;
+  /** The duration of the play, once all its seeds have ended. */
+  readonly duration: number | undefined;
+  readonly search: { readonly stop: AbortController; readonly total: number } | undefined;
 }
 
-const NONE: Seeds = { outcomes: [], text: '', search: undefined };
+const NONE: Seeds = { outcomes: [], text: '', duration: undefined, search: undefined };
 const stores = new WeakMap<Comparison, StoreApi<Seeds>>();
 
 function useSeeds(): StoreApi<Seeds> {
@@ -38,20 +40,23 @@ function useSeeds(): StoreApi<Seeds> {
 async function trySeeds({ play: shown, experiment }: Comparison, store: StoreApi<Seeds>): Promise<void> {
   const play = deliberate(shown.moves).length === 0 ? { ...shown, moves: [] } : shown;
   const first = must(startsOf(experiment, play)[0]).seed;
+  const { outcomes: known, duration } = store.getState();
+  // Another click adds five further seeds, unless the clock has run on.
+  const earlier = duration === play.duration ? known : [];
   const stop = new AbortController();
-  let done = 0;
-  const total = MORE + 1;
-  store.setState({ search: { stop, done, total } });
+  const total = Math.max(1, earlier.length) + MORE;
+  store.setState({ ...NONE, outcomes: earlier, search: { stop, total } });
   const playSeed = async (seed: number): Promise<Outcome> => {
     const outcome = await replayPool.run((replayer) => replayer.playSeed(play, seed), stop.signal);
-    if (!stop.signal.aborted) store.setState({ search: { stop, done: ++done, total } });
+    stop.signal.throwIfAborted();
+    store.setState(({ outcomes }) => ({ outcomes: [...outcomes, outcome] }));
     return outcome;
   };
   try {
-    const outcomes = await Promise.all(Array.from({ length: total }, (_, i) => playSeed(first + i)));
+    const outcomes = await Promise.all(Array.from({ length: total }, (_, i) => earlier[i] ?? playSeed(first + i)));
     const isComplete = play.moves.length === 0 || experiment.actions.every((_, i) => hasTaken(play.moves, i));
-    if (!stop.signal.aborted)
-      store.setState({ outcomes, text: seedsText(experiment, outcomes, isComplete), search: undefined });
+    const text = seedsText(experiment, outcomes, isComplete);
+    store.setState({ outcomes, text, duration: play.duration, search: undefined });
   } catch (error) {
     if (!stop.signal.aborted) store.setState({ ...NONE, text: `The other seeds could not run. ${messageOf(error)}` });
     stop.abort();
@@ -67,6 +72,7 @@ export function SeedsButton(): ReactNode {
   const { comparison } = useExperiment();
   const store = useSeeds();
   const search = useStore(store, (seeds) => seeds.search);
+  const done = useStore(store, (seeds) => seeds.outcomes.length);
   const isReady = useComparisonState(({ phase }) => phase === 'ready');
   // Undo prepares the clusters again.
   const moves = useComparisonState((state) => deliberate(state.moves).length);
@@ -77,8 +83,8 @@ export function SeedsButton(): ReactNode {
   };
   return (
     <button type="button" className={css.button} aria-disabled={!isReady} onClick={onClick}>
-      {search ? `Stop (${search.done} of ${search.total} seeds)` : 'Try five more seeds'}
-      {search && <progress value={search.done || undefined} max={search.total} aria-hidden />}
+      {search ? `Stop (${done} of ${search.total} seeds)` : 'Try five more seeds'}
+      {search && <progress value={done || undefined} max={search.total} aria-hidden />}
     </button>
   );
 }
@@ -92,7 +98,8 @@ export function SeedRange({ index }: { readonly index: number }): ReactNode {
     index,
     outcomes.map(({ results }) => results),
   );
-  return range && <p className={css.range} data-seed-range>{`${outcomes.length} seeds: ${range}`}</p>;
+  if (range === undefined || outcomes.length < 2) return null;
+  return <p className={css.range} data-seed-range>{`${range} on ${outcomes.length} seeds`}</p>;
 }
 
 export function SeedsSummary(): ReactNode {

@@ -83,7 +83,7 @@ export async function takeProgress({ view }: Run, file: File): Promise<void> {
 const isLesson = (path: string, text: string): boolean =>
   path.endsWith('.md') &&
   text.startsWith('---') &&
-  /^(?:`{3,}|~{3,}) *(?:files|setup|predict|question|until)\b/m.test(text);
+  /^(?:`{3,}|~{3,}) *(?:files|setup|predict|question|until|variant)\b/m.test(text);
 
 const textOf = async (file: Blob): Promise<string> => decodeText(new Uint8Array(await file.arrayBuffer()));
 

@@ -83,7 +83,9 @@ export function EditorDialog(): ReactNode {
   };
   useEffect(() => {
     const offered = takeOfferedText();
-    if (offered !== undefined) replace(offered);
+    if (offered === undefined) return;
+    replace(offered);
+    code.current?.goTo(offered.split('\n').findIndex((line) => /^[`~]+variant/.test(line)) + 1);
   });
   return (
     <Modal title={kind === 'lesson' ? 'Write a lesson' : 'Write an experiment'}>
