@@ -3,7 +3,8 @@ import { resultOf, type RequestResult } from '../../api/visitors.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import type { ConnectionReason } from '../../observe/diagnosis/connection.ts';
 import type { Overload } from '../../observe/diagnosis/overload.ts';
-import type { RequestReason } from '../../observe/diagnosis/request.ts';
+import type { RequestDiagnosis } from '../../observe/diagnosis/request.ts';
+import type { Part, Split } from '../../observe/diagnosis/time-split.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
 import { between } from '../../observe/model/ring.ts';
 import { addressOf, type Trip } from '../../observe/model/trips.ts';
@@ -12,7 +13,7 @@ import { duration } from '../../observe/selectors/time-text.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Facts } from '../questions/question.ts';
 import { reasonTexts } from '../request-reasons.ts';
-import { attributeAll, type Attribution } from './attribution.ts';
+import { attribute, attributeAll } from './attribution.ts';
 
 export interface HarmSummary {
   readonly text: string;
@@ -20,59 +21,71 @@ export interface HarmSummary {
   readonly visit: VisitRecord;
 }
 
+/** A whole sentence, or a clause about a state that lasted. */
+type Cause = { readonly sentence: string } | { readonly because: string };
+
 const MAX_TRACED = 16;
 /** A longer pause between two harmed requests doesn't count as part of the outage. */
 const MAX_PAUSE = 10 * SECOND;
+const NEARLY_ALL = 0.9;
+const VERBS = { failed: 'failed', rejected: 'were rejected', slow: 'were slow' };
 
 /** The most common cause of the requests with this result since `from`. Undefined: there are none, or their records are gone. */
-export function summarizeHarm(facts: Facts, from: Micros, result: RequestResult): HarmSummary | undefined {
-  const harmed = between(facts.history.answers, from, Infinity).filter((visit) => resultOf(visit) === result);
-  const attributions = attributeAll(facts, harmed, MAX_TRACED);
-  const causes = new Map([...new Set(attributions.values())].map((found) => [found, causeOf(facts, found, from)]));
-  const traced = [...attributions].flatMap(([{ at }, found]) => {
+export function summarizeHarm(
+  facts: Facts,
+  from: Micros,
+  result: Exclude<RequestResult, 'served'>,
+): HarmSummary | undefined {
+  const { answers } = facts.history;
+  const harmed = between(answers, from, Infinity).filter((visit) => resultOf(visit) === result);
+  const attributions = [...attributeAll(facts, harmed, MAX_TRACED).values()];
+  const causes = new Map([...new Set(attributions)].map((found) => [found, causeOf(facts, found.diagnosis, from)]));
+  const traced = attributions.flatMap((found) => {
     const cause = causes.get(found);
-    return cause === undefined ? [] : { at, cause, visit: found.visit };
+    return cause === undefined ? [] : { cause, visit: found.visit };
   });
-  const [most] = [...groupBy(traced, ({ cause }) => cause.text).values()].sort((a, b) => b.length - a.length);
+  const groups = groupBy(traced, ({ cause }) => ('because' in cause ? cause.because : cause.sentence));
+  const [most] = [...groups.values()].sort((a, b) => b.length - a.length);
   if (most === undefined) return undefined;
   const { cause, visit } = most[Math.floor(most.length / 2)] ?? most[0];
-  const times = most.map(({ at }) => at).sort((a, b) => a - b);
-  const pauses = times.map((at, i) => at - (times[i - 1] ?? at)).filter((pause) => pause <= MAX_PAUSE);
-  const lasted = pauses.reduce((sum, pause) => sum + pause, 0);
-  const howLong = lasted < 120 * SECOND ? `${Math.round(lasted / SECOND)} s` : duration(lasted);
-  return { text: cause.lasting && lasted >= 2 * SECOND ? `For ${howLong}, ${cause.lasting}` : cause.text, visit };
+  if ('sentence' in cause) return { text: cause.sentence, visit };
+  const isWhole = answers.dropped === 0 || (answers.items[0]?.at ?? 0) <= from;
+  const mostly = most.length < NEARLY_ALL * traced.length ? ', mostly' : '';
+  return {
+    text: `Requests ${VERBS[result]}${isWhole ? forHowLong(harmed) : ''}${mostly} because ${cause.because}.`,
+    visit,
+  };
 }
 
-interface Cause {
-  readonly text: string;
-  /** The same words inside a sentence, if it matters how long it lasted. */
-  readonly lasting?: string;
+function forHowLong(visits: readonly VisitRecord[]): string {
+  const pauses = visits.map(({ at }, i) => at - (visits[i - 1]?.at ?? at)).filter((pause) => pause <= MAX_PAUSE);
+  const seconds = Math.round(pauses.reduce((sum, pause) => sum + pause, 0) / SECOND);
+  if (seconds < 2) return '';
+  return seconds < 120 ? ` for ${seconds} s` : ` for ${duration(seconds * SECOND)}`;
 }
 
-function causeOf(facts: Facts, { diagnosis }: Attribution, from: Micros): Cause | undefined {
+function causeOf(facts: Facts, diagnosis: RequestDiagnosis | undefined, from: Micros): Cause | undefined {
   if (diagnosis === undefined || diagnosis.reason.kind === 'forgotten') return undefined;
-  const own = diagnosis.impact === undefined ? pastCause(facts, diagnosis.reason, from) : undefined;
-  if (own !== undefined) return own;
-  if (diagnosis.reason.kind === 'error' && diagnosis.impact === undefined)
-    return { text: `Requests went to Pods that responded with error ${diagnosis.status ?? ''}.` };
-  const [text] = reasonTexts(facts.world, diagnosis);
-  return text === undefined ? undefined : { text };
+  const common = diagnosis.impact === undefined ? commonCause(facts, diagnosis, from) : undefined;
+  return common ?? { sentence: reasonTexts(facts.world, diagnosis)[0] ?? '' };
 }
 
 /** Why? speaks of one request and one Pod. These words fit all requests with the same cause. */
-function pastCause(facts: Facts, reason: RequestReason, from: Micros): Cause | undefined {
+function commonCause(facts: Facts, { reason, status }: RequestDiagnosis, from: Micros): Cause | undefined {
   switch (reason.kind) {
+    case 'error':
+      return { sentence: `Requests went to Pods that responded with error ${status ?? ''}.` };
     case 'connection':
       return connectionCause(facts, reason.trip, reason.failure, from);
     case 'ingress-backend':
-      return noReadyPod(reason.service.name);
+      return { because: `Service ${reason.service.name} had no Ready Pod` };
     case 'queued-probe': {
       const result = reason.probe === 'readiness' ? 'Pods were not Ready' : 'the kubelet restarted busy containers';
-      return { text: `The ${reason.probe} probe timed out in the request queue, so ${result}.` };
+      return { sentence: `The ${reason.probe} probe timed out in the request queue, so ${result}.` };
     }
     case 'slow':
     case 'too-slow':
-      if (reason.delay.kind === 'overload') return overloadCause(reason.delay.overload);
+      if (reason.delay.kind === 'overload') return { because: overloadClause(reason.delay.overload) };
       return reason.delay.kind === 'failed-attempt'
         ? connectionCause(facts, reason.delay.trip, reason.delay.failure, from)
         : undefined;
@@ -81,44 +94,60 @@ function pastCause(facts: Facts, reason: RequestReason, from: Micros): Cause | u
   }
 }
 
-function noReadyPod(service: string): Cause {
-  const text = `Service ${service} had no Ready Pod.`;
-  return { text, lasting: text };
-}
-
 function connectionCause({ history }: Facts, trip: Trip, failure: ConnectionReason, from: Micros): Cause | undefined {
   switch (failure.kind) {
     case 'dead-machine':
-      return {
-        text: 'Requests still went to Pods on a dead machine.',
-        lasting: 'requests still went to Pods on a dead machine.',
-      };
+      return { because: 'they still went to a dead machine' };
     case 'no-endpoints':
-      return noReadyPod(failure.service.name);
+      return { because: `Service ${failure.service.name} had no Ready Pod` };
     case 'stale-rules':
-      return failure.pod && { text: 'Pods stopped while they were still receiving requests.' };
+      return failure.pod && { sentence: 'Pods stopped while they were still receiving requests.' };
     case 'reset':
-      return { text: 'Containers stopped while they were handling requests.' };
+      return { sentence: 'Containers stopped while they were handling requests.' };
     case 'refused': {
       if (failure.pod === undefined) return undefined;
       const later = between(history.trips, trip.at + 1, Infinity);
       if (!later.some((other) => other.failed === undefined && addressOf(other) === addressOf(trip)))
-        return { text: "Requests went to Pods that weren't listening." };
-      return { text: `${failure.pod.createdAt >= from ? 'New ' : ''}Pods got requests before they were listening.` };
+        return { sentence: "Requests went to Pods that weren't listening." };
+      return {
+        sentence: `${failure.pod.createdAt >= from ? 'New ' : ''}Pods got requests before they were listening.`,
+      };
     }
     default:
       return undefined;
   }
 }
 
-function overloadCause({ pod, shortage, waiting, attempts }: Overload): Cause {
+function overloadClause({ pod, shortage, waiting, attempts }: Overload): string {
   const name = applicationOf(pod);
-  const state = {
-    'cpu-limit': waiting > 1 ? 'overloaded at its CPU limit' : 'throttled by its CPU limit',
-    neighbour: 'short of CPU because of a busy neighbour',
-    'full-machine': 'overloaded on a machine without idle cores',
-    busy: 'overloaded',
-  }[shortage.kind];
-  const text = `${name} was ${state}${attempts === undefined ? '' : ', and retries added to its load'}.`;
-  return waiting > 1 ? { text, lasting: text } : { text };
+  if (attempts !== undefined) return `retries kept ${name} overloaded`;
+  if (shortage.kind === 'neighbour') return `a busy neighbour took CPU from ${name}`;
+  return `${name} was ${shortage.kind === 'cpu-limit' && waiting <= 1 ? 'throttled by its CPU limit' : 'overloaded'}`;
+}
+
+const SPENT: Readonly<Record<Part, string>> = {
+  retries: 'on failed attempts',
+  network: 'in the network',
+  queue: 'in the request queue',
+  throttling: 'throttled by the CPU limit',
+  contention: 'waiting for a free core',
+  work: 'running on the CPU',
+  calls: 'waiting for other Services',
+  other: 'in the server',
+};
+
+/** Where the time of the request at the 95th percentile went. Undefined: none was served, or its records are gone. */
+export function summarizeLatency(facts: Facts, from: Micros): HarmSummary | undefined {
+  const answered = between(facts.history.answers, from, Infinity).filter((visit) => resultOf(visit) !== 'failed');
+  const visit = answered.sort((a, b) => a.took - b.took)[Math.ceil(0.95 * answered.length) - 1];
+  const reason = visit && attribute(facts, visit).diagnosis?.reason;
+  if (visit === undefined || reason?.kind !== 'slow') return undefined;
+  const [part, time] = largestPart(reason.split);
+  const share = Math.min(100, Math.round((100 * time) / visit.took));
+  return { text: `The request at p95 spent ${share}% of its time ${SPENT[part]}.`, visit };
+}
+
+function largestPart({ parts, inner }: Split): [Part, Micros] {
+  if (inner !== undefined) return largestPart(inner);
+  return (Object.entries(parts) as [Part, Micros][]).reduce((a, b) => (b[1] > a[1] ? b : a));
 }

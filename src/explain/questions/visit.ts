@@ -1,10 +1,13 @@
-import { outcomeOf } from '../../api/visitors.ts';
+import { outcomeOf, resultOf } from '../../api/visitors.ts';
+import { diagnoseDelay } from '../../observe/diagnosis/delay.ts';
+import type { Overload } from '../../observe/diagnosis/overload.ts';
+import type { Split } from '../../observe/diagnosis/time-split.ts';
 import { destinationOf } from '../../observe/model/trips.ts';
 import { findVisit } from '../../observe/model/visits.ts';
 import { evidenceOfRequest } from '../clues/index.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { VisitRecord } from '../../observe/model/history.ts';
-import { timeTables } from '../load-texts.ts';
+import { overloadTexts, timeTables } from '../load-texts.ts';
 import { effectOfVisit } from '../proof/effect-of.ts';
 import { pathOf, senderOf, type RequestPath } from '../request-path.ts';
 import type { Subject } from '../subject.ts';
@@ -53,9 +56,24 @@ export const slowness: Question = {
   name: 'slow',
   text: 'Why was this request slow?',
   label: 'Why was it slow?',
-  rank: (facts, subject) => (isSlow(facts, subject) ? Rank.first : undefined),
-  answer: answerOfTrouble,
+  rank(facts, subject) {
+    if (isSlow(facts, subject)) return Rank.first;
+    return heldBack(facts, subject) === undefined ? undefined : Rank.last;
+  },
+  answer(facts, subject) {
+    const finding = answerOfTrouble(facts, subject);
+    const held = isSlow(facts, subject) ? undefined : heldBack(facts, subject);
+    if (held === undefined) return finding;
+    return { ...finding, says: overloadTexts(held.overload).join(' '), times: timeTables(facts.world, held.split) };
+  },
 };
+
+/** The request was fast enough to count as served, but it spent most of its time waiting for CPU. */
+function heldBack(facts: Facts, { target }: Subject): { overload: Overload; split: Split } | undefined {
+  const visit = target.kind === 'request' ? findVisit(facts.history, target.id) : undefined;
+  const timing = visit && !visit.load && resultOf(visit) === 'served' ? diagnoseDelay(facts, visit) : undefined;
+  return timing?.delay.kind === 'overload' ? { overload: timing.delay.overload, split: timing.split } : undefined;
+}
 
 export const failure: Question = {
   name: 'failure',

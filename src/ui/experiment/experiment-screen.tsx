@@ -55,11 +55,9 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
   return (
     <main className={css.screen} aria-busy={phase !== 'ready'}>
       <div className={css.head}>
-        <div className={css.question}>
-          <h2>{experiment.question}</h2>
-          {experiment.intro !== '' && <Markdown text={experiment.intro} topLevel={3} actionOf={noLink} />}
-        </div>
+        <h2>{experiment.question}</h2>
         {tools}
+        {experiment.intro !== '' && <Markdown text={experiment.intro} topLevel={3} actionOf={noLink} />}
       </div>
       <div className={css.controls}>
         <Actions />
@@ -162,7 +160,7 @@ function Prediction({ isOpen, text }: { readonly isOpen: boolean; readonly text:
         ))}
       </div>
       <p className={css.prediction} data-open={(isOpen && guess === undefined) || undefined}>
-        {text || (isOpen && 'Predict first: which will do best?')}
+        {text || (isOpen ? 'Predict first: which will do best?' : 'You made no prediction.')}
       </p>
     </>
   );

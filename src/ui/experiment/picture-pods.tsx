@@ -109,9 +109,9 @@ function victimIn(run: Run, aimed: Target | undefined): string | undefined {
   return pod && counterpartAmong(podsIn(run), { ...pod, workload: pod.owner })?.uid;
 }
 
-/** `2 starting, 1 Terminating` */
+/** `2 Pods starting, 1 Pod Terminating` */
 export function statesText(pods: readonly AppPod[]): string {
   const byWord = groupBy(pods, ({ word }) => word);
   byWord.delete('');
-  return [...byWord].map(([word, { length }]) => `${length} ${word}`).join(', ');
+  return [...byWord].map(([word, { length }]) => `${counted(length, 'Pod')} ${word}`).join(', ');
 }

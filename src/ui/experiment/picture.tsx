@@ -38,7 +38,7 @@ export function Picture(props: Props): ReactNode {
 const Drawing = memo(function Drawing({ view, ...props }: Props & { readonly apps: Apps }): ReactNode {
   const View = (view === 'apps' && Workloads) || (view === 'calls' && Calls) || Machines;
   return (
-    <div className={css.picture} role="group" aria-label={view}>
+    <div className={css.picture} role="group" aria-label={view} data-framed={View !== Machines || undefined}>
       <View {...props} />
     </div>
   );
@@ -188,7 +188,7 @@ function Troubles({ pods, apps }: { readonly pods: readonly AppPod[]; readonly a
   const statuses = apps.objects('pods').flatMap(({ uid, object }) => (uids.has(uid) ? statusesOf(object) : []));
   const restarts = statuses.reduce((sum, { restartCount = 0 }) => sum + restartCount, 0);
   const [load] = pods.flatMap(({ uid }) => shownLoad(world, uid) ?? []).sort((a, b) => b.percent - a.percent);
-  const loadText = load && (load.words || `CPU ${load.use}`);
+  const loadText = load && `${pods.length > 1 ? 'busiest Pod: ' : ''}${load.words || `CPU ${load.use}`}`;
   const texts = [statesText(pods), restarts > 0 && counted(restarts, 'restart'), loadText];
   return <p className={css.notes}>{texts.filter(Boolean).join(' · ')}</p>;
 }
@@ -198,6 +198,7 @@ function Calls({ apps }: ViewProps): ReactNode {
   const isShown = (namespace: string): boolean => showsNamespace({}, namespace);
   const { cards, arrows } = pictureOf(callGraphOf(world), apps, useFaultMarks(), isShown, undefined);
   if (arrows.length === 0) return <p className={css.notes}>There is no traffic yet.</p>;
+  const labels = arrows.length === 1 ? labelsOf(apps, false) : undefined;
   return (
     <div className={css.calls}>
       {arrows.map((arrow) => {
@@ -217,7 +218,7 @@ function Calls({ apps }: ViewProps): ReactNode {
             <Part target={target}>
               <b translate="no">{arrow.callee}</b>
             </Part>
-            <Pods pods={pods} labels={undefined} room={3} />
+            <Pods pods={pods} labels={labels} room={3} showsLoad={labels !== undefined} />
             {arrows.length <= MAX_ROOMY_ROWS && <Troubles pods={pods} apps={apps} />}
           </div>
         );

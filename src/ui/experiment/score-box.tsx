@@ -76,7 +76,8 @@ const SharedPile = memo(function SharedPile({ fullest }: { readonly fullest: num
   // Each further kind of harm may begin a dot of its own.
   const roomAt = (pitch: number): number => Math.floor(width / pitch) * Math.floor(height / pitch) - HARMS.length;
   const least = Math.min(...PITCHES);
-  const unit = unitFor([fullest], roomAt(least));
+  const coarse = unitFor([fullest], roomAt(least));
+  const unit = [coarse / 5, coarse / 2].find((finer) => finer >= 1 && fullest / finer <= roomAt(least)) ?? coarse;
   const pitch = PITCHES.find((pitch) => fullest / unit <= roomAt(pitch)) ?? least;
   const counts = HARMS.flatMap((harm) => (countOf(batches, harm) > 0 ? countText(harm, countOf(batches, harm)) : []));
   return (

@@ -1,19 +1,22 @@
 // The sentence under a column: what is happening in its cluster, or else what has happened there.
 import { resultOf } from '../../api/visitors.ts';
 import type { Score } from '../../course/experiment/experiment.ts';
-import { summarizeHarm } from '../../explain/causes/harm-summary.ts';
+import { summarizeHarm, summarizeLatency, type HarmSummary } from '../../explain/causes/harm-summary.ts';
 import type { Moment } from '../../explain/headline/headline.ts';
 import { headlineOf, isCalm } from '../../explain/headline/index.ts';
 import { recentVisits } from '../../explain/headline/visits.ts';
+import { etcdLeader } from '../../observe/model/leaders.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { Measures } from '../../observe/selectors/measures.ts';
+import { span, thousands } from '../../observe/selectors/time-text.ts';
 import type { Micros } from '../../sim/env.ts';
-import { HARMS } from '../pile/damage.ts';
 
 export interface Sentence {
   readonly text: string;
   /** Why? explains it. */
   readonly subject: Target | undefined;
+  /** The name of the question to ask. Default: the most likely one. */
+  readonly question?: string;
 }
 
 interface Scored {
@@ -24,25 +27,36 @@ interface Scored {
   readonly isFinal: boolean;
 }
 
-const REQUEST_SCORES: readonly Score[] = ['failed', 'slow', 'latency', 'recovery'];
+const aboutRequest = (summary: HarmSummary | undefined): Sentence | undefined =>
+  summary && { text: summary.text, subject: { kind: 'request', id: summary.visit.cause ?? '' } };
 
 export function sentenceOf(moment: Moment, { score, from, measures, isFinal }: Scored): Sentence {
   const headline = headlineOf(moment);
-  const present = { text: headline.says, subject: headline.subject };
-  const isQuiet = isCalm(headline) || headline.topic === 'served';
-  if (measures.visits === 0 && isQuiet) return present;
+  const { subject, bad, topic } = headline;
+  const present = { text: headline.says, subject };
+  const isQuiet = isCalm(headline) || topic === 'served' || topic === 'settling';
   // Good news, such as a finished rollout, must not hide the requests that are failing meanwhile.
-  const hidesHarm = !headline.bad && recentVisits(moment).some((visit) => resultOf(visit) === 'failed');
+  const hidesHarm = !bad && recentVisits(moment).some((visit) => resultOf(visit) === 'failed');
   if (!isFinal && !isQuiet && !hidesHarm) return present;
-  const { failedVisits, slowVisits, visits } = measures;
-  const results = score === 'latency' && slowVisits > failedVisits ? (['slow'] as const) : HARMS;
-  for (const result of results) {
-    const summary = summarizeHarm(moment, from, result);
-    if (summary !== undefined)
-      return { text: summary.text, subject: { kind: 'request', id: summary.visit.cause ?? '' } };
+
+  const { visits, failedVisits, slowVisits, latency, leaderless } = measures;
+  const leader = etcdLeader(moment.world)?.host;
+  if (score === 'leaderless' && leaderless > 0 && leader !== undefined && failedVisits === 0)
+    return {
+      text: `etcd was without a leader for ${span(leaderless)}, until it elected ${leader}.`,
+      subject: { kind: 'component', host: leader, program: 'etcd' },
+    };
+  const timing = score === 'latency' && latency !== Infinity && aboutRequest(summarizeLatency(moment, from));
+  if (timing) return { ...timing, question: 'slow' };
+  const failure = aboutRequest(summarizeHarm(moment, from, 'failed') ?? summarizeHarm(moment, from, 'rejected'));
+  if (failure !== undefined) return failure;
+  if (visits === 0 || failedVisits > 0)
+    return isQuiet ? { text: 'The cluster is running normally.', subject } : present;
+  if (slowVisits > 0) {
+    const slowness = aboutRequest(summarizeHarm(moment, from, 'slow'));
+    if (score === 'slow' && slowness !== undefined) return slowness;
+    const slow = `${thousands(slowVisits)} ${slowVisits === 1 ? 'was' : 'were'} slow`;
+    return { text: `No request has failed, but ${slow}.`, subject: slowness?.subject };
   }
-  if (visits === 0 || failedVisits + slowVisits > 0) return present;
-  const none = score === 'latency' || score === 'slow' ? 'No request was slow or failed.' : 'No request has failed.';
-  const matters = headline.bad || (!isQuiet && !REQUEST_SCORES.includes(score));
-  return { text: matters ? `${headline.says} ${none}` : none, subject: headline.subject };
+  return { text: bad ? `${headline.says} No visitor's request has failed.` : 'No request has failed.', subject };
 }

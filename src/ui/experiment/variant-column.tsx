@@ -4,6 +4,7 @@ import { freshAt } from '../../explain/headline/index.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
 import { Icon } from '../base/icons.tsx';
 import { useRun } from '../session/use-run.ts';
+import { targetId } from '../stores/view-store.ts';
 import { Boundary } from '../widgets/boundary.tsx';
 import css from './column.module.css';
 import type { Column } from './comparison.ts';
@@ -64,7 +65,7 @@ export function VariantColumn(props: Props): ReactNode {
         {variant.lines.map(({ kind, text }, i) => (
           <span key={i} data-kind={kind}>
             {SIGNS[kind]}
-            {text}
+            {kind === 'command' ? text.split(' ').flatMap((word, j) => [<code key={j}>{word}</code>, ' ']) : text}
           </span>
         ))}
       </pre>
@@ -105,17 +106,17 @@ function Sentence({ index, reading, isFinal, refusal }: SentenceProps): ReactNod
     const moment = { world: model.world, history: model.history, now: status.now, epoch, fresh };
     return measures && sentenceOf(moment, { score, from, measures, isFinal });
   }, [trace, reading, index, epoch, score, from, isFinal]);
+  const why = (): void => {
+    const { subject: selected = { kind: 'run' }, question: name = '' } = sentence ?? {};
+    view.getState().set({ selected, asked: { about: targetId(selected), name, isDirect: true } });
+  };
   return (
     <div className={css.sentence}>
       <p>
         <span data-says>{sentence?.text}</span>
         {refusal !== undefined && <small title={refusal}>Failed here: {shownNames(refusal)}</small>}
       </p>
-      <button
-        type="button"
-        className={css.link}
-        onClick={() => view.getState().select(sentence?.subject ?? { kind: 'run' })}
-      >
+      <button type="button" className={css.link} onClick={why}>
         Why?
       </button>
     </div>

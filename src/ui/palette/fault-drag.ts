@@ -123,7 +123,8 @@ function victimOf({ described }: FaultKind, target: Target): Target {
   if (on.includes('process') || (target.kind !== 'component' && target.kind !== 'pod')) return target;
   const machine: Target = { kind: 'machine', host: target.host };
   if (target.kind === 'component') return machine;
-  if (!on.includes('pods')) return elementOf(machine)?.contains(elementOf(target)) ? machine : target;
+  if (!on.includes('pods'))
+    return document.querySelector(`${selectorOf(machine)} ${selectorOf(target)}`) ? machine : target;
   const { process, ...pod } = target;
   return process === undefined ? target : pod;
 }
@@ -143,8 +144,10 @@ export function keyboardTarget(run: Run): Target | undefined {
   return targetAt(activeElement) ?? (isElsewhere ? undefined : selected);
 }
 
+const selectorOf = (target: Target): string => `[data-target="${CSS.escape(targetId(target))}"]`;
+
 function elementOf(target: Target): Element | null {
-  return document.querySelector(`[data-target="${CSS.escape(targetId(target))}"]`);
+  return document.querySelector(selectorOf(target));
 }
 
 /** The innermost target that contains an element. A fault's chip is no part of the victim that it sits on. */
