@@ -8,6 +8,7 @@ import { outcomeOfFaults } from '../faults/outcome.ts';
 import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
 import { asked, podsOfApp } from '../questions/asked.testing.ts';
 import { attributeAll } from './attribution.ts';
+import { summarizeHarm, summarizeLatency } from './harm-summary.ts';
 import { suspectsText } from './suspects.ts';
 
 const SITE = 'http://10.0.0.21:30080/';
@@ -125,6 +126,22 @@ it('traces a few samples of heavy traffic, and never goes back to a request', as
   const all = samplesUntil(run.cluster.now);
   expect(all.slice(0, early.length)).toEqual(early);
   expect(new Set(all.slice(early.length)).size).toBeLessThanOrEqual(5);
+});
+
+it('sums up a run by the most common cause of its failures, and by where its time went', async () => {
+  await run.type(`visit ${SITE} every 200ms`, 'sleep 2');
+  const from = run.cluster.now;
+  const facts = { world: run.model.world, history: run.model.history, epoch: DEFAULT_EPOCH };
+  await fault('latency deployment/site 200ms', 3);
+  expect(summarizeHarm(facts, from, 'failed')).toBeUndefined();
+  expect(summarizeLatency(facts, from)?.text).toMatch(/^The request at p95 spent \d+% of its time in the network\.$/);
+  await fault('heal all', 1);
+  await run.type('kubectl set selector service/site app=none', 'sleep 8', 'kubectl set selector service/site app=site');
+  await wait(3);
+  expect(summarizeHarm(facts, from, 'failed')?.text).toMatch(
+    /^Requests failed for \d s, mostly because Service site had no Ready Pod\.$/,
+  );
+  expect(summarizeHarm(facts, run.cluster.now - SECOND, 'failed')).toBeUndefined();
 });
 
 it('tells the failures of two faults apart', async () => {

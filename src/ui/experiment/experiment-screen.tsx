@@ -42,14 +42,14 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
 
   const hasActions = experiment.actions.length > 0;
   const hasBegun = deliberate(moves).length > 0 || experiment.lesson === undefined;
-  const hasEnded = hasActions
-    ? acting === undefined && experiment.actions.every((_, i) => hasTaken(moves, i))
-    : reading?.isRunning === false;
-  const isFinal = hasBegun && hasEnded && reading?.isPast === false;
+  const hasTakenAll = acting === undefined && experiment.actions.every((_, i) => hasTaken(moves, i));
+  const hasEnded = hasBegun && hasTakenAll && reading?.isPast === false;
+  // The user may let the clock run on, or add a fault.
+  const isFinal = hasEnded && !reading.isRunning;
   const verdict = hasBegun && reading ? verdictOf(experiment, reading.results, isFinal) : undefined;
   const winners = verdict && reading ? winnersAmong(verdict.winners, reading.results) : [];
-  const conclusion = isFinal ? conclusionText(experiment, moves, reading.results) : '';
-  const prediction = predictionText(guess, isFinal && verdict?.winners.length ? winners : undefined);
+  const conclusion = hasEnded ? conclusionText(experiment, moves, reading.results) : '';
+  const prediction = predictionText(guess, hasEnded && verdict?.winners.length ? winners : undefined);
   const canPredict = hasActions && !hasBegun;
   const asking = columns[asker];
   return (

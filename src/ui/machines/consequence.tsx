@@ -4,7 +4,7 @@ import type { Target } from '../../observe/model/target.ts';
 import { useInvites } from '../examples/opening.ts';
 import { consequenceOf, pullConsequence, type Consequences } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
-import { acceptedIn, disarm } from '../palette/fault-drag.ts';
+import { acceptedIn, disarm, holderOf } from '../palette/fault-drag.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
@@ -78,8 +78,9 @@ interface CarriedProps {
 }
 
 function Carried({ fault, drag }: CarriedProps): ReactNode {
-  const world = useTrace((state) => state.model.world);
+  const run = useRun();
   const target = drag.over ?? drag.refused;
+  const world = useTrace(() => (target ? holderOf(run, target) : run).trace.getState().model.world);
   return (
     <>
       {target === undefined ? (
@@ -110,9 +111,10 @@ interface CardProps {
 }
 
 function Card({ text, target, pointer, isRefused = false }: CardProps): ReactNode {
-  // The first line describes the fault, and the others predict.
+  // The first line describes the fault, and the others predict. In an experiment, each cluster would need its own.
   const invites = useInvites();
-  const lines = text.lines.slice(0, useVeil() === undefined && !invites ? undefined : 1);
+  const { peers } = useRun();
+  const lines = text.lines.slice(0, useVeil() === undefined && !invites && !peers ? undefined : 1);
   const isArmed = useView((view) => view.armed !== undefined);
   const [first, ...predictions] = lines;
   // The predictions are in the present tense, so without an introduction they would sound like news.

@@ -65,7 +65,7 @@ export function applyFault(run: Run, name: string, target: Target | undefined): 
 }
 
 /** In an experiment, a Pod or an object may exist in only one of the clusters. */
-function holderOf(run: Run, target: Target): Run {
+export function holderOf(run: Run, target: Target): Run {
   const holds = ({ trace }: Run): boolean => {
     const { world } = trace.getState().model;
     if (target.kind === 'pod') return podsOf(world).some(({ uid }) => uid === target.uid);
