@@ -13,6 +13,7 @@ import { helm } from './bench/helm.mjs';
 import { lab } from './bench/lab.mjs';
 import { memory } from './bench/memory.mjs';
 import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs';
+import { experiment } from './bench/experiment.mjs';
 import { visits } from './bench/visits.mjs';
 import { branches, skip } from './bench/waiting.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
@@ -50,6 +51,7 @@ const parts = {
   pods: { measure: page(pods) },
   visits: { measure: page(visits) },
   drill: { measure: page(drill) },
+  experiment: { measure: page(experiment) },
   memory: { measure: page(memory), once: true },
   crowd: { measure: page(crowd), once: true },
 };

@@ -36,7 +36,7 @@ export async function withPage(tree, port, measure) {
 }
 
 /** Starts a new browser for each measurement, without a cache or other pages. */
-export async function inBrowser(url, measure) {
+export async function inNewBrowser(measure) {
   const browser = await chromium.launch({
     executablePath: ensureChromium(),
     args,
@@ -46,6 +46,15 @@ export async function inBrowser(url, measure) {
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
     // A browser needs some time to become idle after its start.
     await sleep(SETTLES_MS);
+    return await measure(page, browser);
+  } finally {
+    await browser.close();
+  }
+}
+
+/** Measures a cluster that has booted. */
+export const inBrowser = (url, measure) =>
+  inNewBrowser(async (page, browser) => {
     const cpuBefore = await cpuSeconds(browser);
     const opened = performance.now();
     await page.goto(url);
@@ -62,11 +71,8 @@ export async function inBrowser(url, measure) {
     const speed = () => page.evaluate(async () => (await globalThis.kubarium.session().status()).speed);
     while ((await speed()) !== 1) await sleep(50);
     const resolves = (performance.now() - opened) / 1000;
-    return await measure(page, { ready, resolves, opened, cpuBefore }, browser);
-  } finally {
-    await browser.close();
-  }
-}
+    return measure(page, { ready, resolves, opened, cpuBefore }, browser);
+  });
 
 export const boot = (url) =>
   inBrowser(url + EMPTY, async (page, { ready, resolves }, browser) => {

@@ -367,6 +367,18 @@ async function upgrade(studio) {
   await studio.picture('upgrade');
 }
 
+async function experiment(studio) {
+  const { page } = studio;
+  await studio.goto('experiment=rollout');
+  await page.locator('main[aria-busy=false]').waitFor();
+  await studio.press('B');
+  await studio.press('Roll out 2.0');
+  await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
+  await studio.press('Skip the wait');
+  await page.locator('[data-winner]').waitFor();
+  await studio.picture('experiment');
+}
+
 export const SCENES = {
   ...Object.fromEntries(
     Object.entries({
@@ -384,6 +396,7 @@ export const SCENES = {
       drill,
       inside,
       helm,
+      experiment,
     }).map(([name, play]) => [name, { play }]),
   ),
   browser: { play: browser },

@@ -8,6 +8,7 @@ import { must } from '../../lib/assert.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { InputAction } from '../../sim/session.ts';
+import { actionText } from '../session/branches/actions.ts';
 import type { Hub } from '../session/hub.ts';
 import { messageOf } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
@@ -158,8 +159,10 @@ export class Comparison {
   /** Prepares the clusters again, up to just before the last move. */
   undo(): void {
     const { moves } = this.play;
-    const last = moves.at(-1);
-    if (last !== undefined && !this.options.isReadOnly) this.#reopen(moves.slice(0, -1), last.after);
+    // Ctrl-C belongs to its command.
+    const index = moves.findLastIndex((move) => move.kind === 'action' || actionText(move.input) !== undefined);
+    const last = moves[index];
+    if (last !== undefined && !this.options.isReadOnly) this.#reopen(moves.slice(0, index), last.after);
   }
 
   /** Catches up with somebody else's play of the same experiment, seed and epoch. */

@@ -14,6 +14,7 @@ test('the prompt returns when the slowest cluster has finished, and output waits
   const shown: string[] = [];
   const hear = (json: string) => shown.push(`${JSON.parse(json).kind} ${bare(JSON.parse(json).text)}`);
   const merged = new MergedTerminal({ hear }, 2, () => true);
+  shown.length = 0;
   const [a, b] = [merged.listener(0), merged.listener(0)];
   const said = (kind: string, text: string, session = 2) =>
     ({

@@ -1,4 +1,5 @@
 // One terminal for all clusters. A typed line goes to each of them, and their output comes back labelled.
+import { LAPTOP_HOME } from '../../cli/terminal/home.ts';
 import { parseInput, SETUP_SESSION, type TerminalOutput } from '../../cli/terminal/messages.ts';
 import { VARIANT_IDS } from '../../course/experiment/experiment.ts';
 import { ACTION_SESSION } from '../../course/experiment/lockstep.ts';
@@ -67,6 +68,8 @@ export class MergedTerminal {
     this.#terminals = terminals;
     this.#session = session;
     this.#isLive = isLive;
+    // Otherwise, an action's output would look like that of a running command.
+    this.#show({ session, kind: 'prompt', text: 'laptop:~$ ', place: LAPTOP_HOME }, 0);
   }
 
   /** The listener for the next cluster's trace. It ignores everything before `from`. */
