@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { Boundary, inCard } from '../widgets/boundary.tsx';
+import { keptPlay } from '../experiment/kept-play.ts';
 import { useAutosave } from '../session/autosave.ts';
 import type { Page } from '../session/page.ts';
 import { Follower, useFollowing } from './follower.ts';
@@ -34,7 +35,7 @@ export async function startClass(page: Page, role: string, openAddress: () => Pr
   else {
     // Students wait where they are until the replay has reached them.
     const allowOffers = declineOffers();
-    const hasExperiment = /[#&]experiment=/.test(location.hash);
+    const hasExperiment = keptPlay() !== undefined;
     await restoreRun(page, held).finally(allowOffers);
     if (hasExperiment) await openAddress();
   }
