@@ -76,7 +76,7 @@ test('a link and a reload bring back the moves and their results', async ({ page
   await button(page, 'Share').click();
   await button(page, 'Copy a link').click();
   const link = await page.getByRole('textbox', { name: 'link to this experiment' }).inputValue();
-  await look(page, 'reach-share');
+  await look(page, 'experiment-share');
 
   const recipient = await newPage(browser);
   await recipient.goto(link);
@@ -106,8 +106,6 @@ test('students see all columns, and their predictions are a poll', async ({ page
     await button(student, 'B').click();
     await expect(bar).toContainText('2 answered');
     await ready(teacher);
-    await look(teacher, 'reach-teacher-asks');
-    await look(student, 'reach-student-asked');
 
     await button(teacher, 'Reveal the counts').click();
     await breakIt(teacher);
@@ -115,9 +113,10 @@ test('students see all columns, and their predictions are a poll', async ({ page
     await expectFigures(student, figures);
     await expect(phone.getByText("The run's answer: B · RollingUpdate")).toBeVisible();
     await expect(student.getByText("You're following the class.")).toBeVisible();
-    await look(teacher, 'reach-teacher-result');
-    await look(student, 'reach-student-result');
-    await look(phone, 'reach-phone-result');
+    for (const page of [teacher, student])
+      await expect(page.getByRole('list', { name: 'predictions' })).toHaveText('A 0B 1 (right)No difference 1');
+    await look(teacher, 'experiment-teacher');
+    await look(student, 'experiment-student');
 
     await student.reload();
     await expectFigures(student, figures);
@@ -201,7 +200,7 @@ test('an embed waits behind its poster, and obeys its slide @sweep', async ({ pa
   await send('pause');
   await button(frame, 'Run').waitFor();
   await breakIt(frame);
-  await look(page, 'reach-embed');
+  await look(page, 'experiment-embed');
   const [full] = await Promise.all([
     page.context().waitForEvent('page'),
     button(frame, 'Open this cluster').first().click(),

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Vote, Poll } from '../../class/protocol.ts';
+import { VARIANT_IDS } from '../../course/experiment/experiment.ts';
 import { guessText } from '../lessons/question.ts';
 import { Markdown } from '../widgets/markdown.tsx';
 import css from './class.module.css';
@@ -25,6 +26,23 @@ export function Manifests({ poll }: { readonly poll: Poll }): ReactNode {
 }
 
 export const answerText = ({ question }: Poll, answer: Vote): string => guessText(question, answer).replaceAll('`', '');
+
+/** The counts of an experiment's poll, in the class bar. A card would take the room that its columns need. */
+export function VariantCounts({ poll }: { readonly poll: Poll }): ReactNode {
+  const rows = rowsOf(poll);
+  const most = Math.max(1, ...rows.map(({ count }) => count));
+  return (
+    <ul className={`${css.counts} ${css.inline}`} aria-label="predictions">
+      {rows.map(({ label, count, isFact }, index) => (
+        <li key={index} data-fact={isFact || undefined} title={label}>
+          <i style={{ width: `${(count / most) * 100}%` }} />
+          <span>{index < rows.length - 1 ? VARIANT_IDS[index] : label}</span> <b>{count}</b>
+          {isFact && <span className="visually-hidden"> (right)</span>}
+        </li>
+      ))}
+    </ul>
+  );
+}
 
 /** The revealed counts as bars, and the run's answer if it is known. */
 export function Counts({ poll }: { readonly poll: Poll }): ReactNode {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import css from './class.module.css';
+import { VariantCounts } from './counts.tsx';
 import { useExperimentVote } from './experiment-poll.ts';
 import { useFollowing, type Follower, type Following } from './follower.ts';
 import { useParticipation } from './lab/participant.ts';
@@ -27,8 +28,8 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
   const poll = useStudent((student) => student.poll);
   const isOutside = useStudent((student) => student.link === 'outside');
   const { participant, showing = 'other' } = useParticipation();
-  // The experiment's columns take the answer, so the card only comes with the counts.
-  const isOnScreen = useExperimentVote(link, poll) && poll?.counts === undefined;
+  // The experiment's screen takes the answer.
+  const isOnScreen = useExperimentVote(link, poll);
   const own = isOutside ? 'This is your own cluster.' : 'This is your own cluster. The class is continuing.';
   return (
     <section className={css.bar} aria-label="Class">
@@ -46,6 +47,7 @@ export function StudentBar({ link, follower }: LinkProps & { readonly follower: 
       )}
       {participant && <StudentLab key={participant.lab.id} participant={participant} />}
       <span className={css.fill} />
+      {isOnScreen && poll?.counts !== undefined && <VariantCounts poll={poll} />}
       {!isOutside && <ServerLink href="./#answers">Questions only</ServerLink>}
       {!isOutside && <Hand link={link} />}
       {poll !== undefined && !isOnScreen && (

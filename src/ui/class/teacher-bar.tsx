@@ -4,7 +4,7 @@ import { usePlayer } from '../lessons/player.ts';
 import { usePresentQuestion } from '../lessons/present-question.ts';
 import { idOf } from '../lessons/reports.ts';
 import css from './class.module.css';
-import { Counts, QuestionText } from './counts.tsx';
+import { Counts, QuestionText, VariantCounts } from './counts.tsx';
 import { useExperimentPrediction, type Prediction } from './experiment-poll.ts';
 import { TeacherLab } from './lab/teacher-lab.tsx';
 import { manifestsOf } from './manifests.ts';
@@ -176,7 +176,8 @@ function TeacherPoll({ link, poll, roster, experiment }: PollProps): ReactNode {
     </button>
   );
   // The experiment shows the question and its options, and its columns need the room.
-  if (isOnScreen && poll.counts === undefined)
+  if (isOnScreen && poll.counts !== undefined) return <VariantCounts poll={poll} />;
+  if (isOnScreen)
     return (
       <>
         <b>{roster.answered} answered</b>

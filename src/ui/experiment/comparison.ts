@@ -10,7 +10,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import type { InputAction } from '../../sim/session.ts';
 import { actionText } from '../session/branches/actions.ts';
 import type { Hub } from '../session/hub.ts';
-import { messageOf } from '../session/messages.ts';
+import { messageOf, tell } from '../session/messages.ts';
 import type { Run } from '../session/run.ts';
 import { MAX_SKIP, nextNotice } from '../session/skip.ts';
 import { Terminals } from '../session/terminals.ts';
@@ -73,6 +73,8 @@ interface Stand {
   /** The output of all clusters. */
   readonly terminals: Terminals;
 }
+
+const NOT_YOURS = 'Your teacher controls these clusters. Choose "Try it yourself" to get your own.';
 
 export class Comparison {
   readonly experiment: Experiment;
@@ -192,10 +194,6 @@ export class Comparison {
   async #make(deed: Deed): Promise<Micros> {
     const { clock, lockstep, runs } = this.#stand;
     let at = lockstep.now;
-    if (this.options.isReadOnly) {
-      this.view.getState().set({ toast: { text: 'Only the teacher can act in this experiment.', bad: true } });
-      return at;
-    }
     runs[0]?.run.playhead.backToNow();
     await clock.between(() => {
       at = lockstep.now;
@@ -237,6 +235,7 @@ export class Comparison {
       run.listeners.add(merged.listener(lockstep.now));
     }
     sharePlayhead(runs.map(({ run }) => run));
+    if (this.options.isReadOnly) for (const { run } of runs) run.acting = () => void tell(run, NOT_YOURS, true);
     this.view.getState().set({ selected: undefined, armed: undefined, drag: undefined });
     this.state.setState({ phase: 'preparing', progress: 0, problem: undefined });
     this.#publish(stand);
