@@ -43,7 +43,8 @@ test.afterAll(closeAllPages);
 
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const card = () => page.getByRole('region', { name: 'Branch', exact: true });
-const comparison = () => page.getByRole('region', { name: /^Compare/ });
+const column = (name: string) => page.getByRole('region', { name });
+const measures = () => page.getByRole('dialog', { name: 'All measures' });
 const worker = () => cluster.target('machine:worker-2');
 const row = (id: string) => page.getByRole('listitem', { name: `Branch ${id}` });
 const ids = () =>
@@ -71,6 +72,15 @@ async function inList(id: string, ...names: readonly string[]): Promise<void> {
   await choose(page, 'Branches');
   for (const name of names) await row(id).getByRole('button', { name, exact: true }).click();
   if (await page.getByRole('dialog').isVisible()) await button('Close').click();
+}
+
+async function expectOnlyAFailed(): Promise<void> {
+  await button('All measures').click();
+  await expect(
+    measures()
+      .getByRole('row', { name: /^Failed requests/ })
+      .getByRole('cell'),
+  ).toHaveText([/^[1-9]/, '0']);
 }
 
 /** Shows the moment ten seconds before the present, and returns it. */
@@ -129,33 +139,24 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await flag.click();
   await passesAxe('[aria-label=timeline]');
   await page.getByRole('group', { name: 'power-off worker-2' }).getByRole('button', { name: 'Without it?' }).click();
-  await expect(comparison()).toBeVisible();
-  expect(await recordingOf(page)).toMatchObject({ until, inputs: inputs.filter(({ kind }) => kind !== 'fault') });
-  await expect(comparison().getByRole('row', { name: 'Failed requests' })).toHaveText(
-    /requests[1-9]\d* of \d+0 of \d+$/,
-  );
+  await expect(column('B: Without it')).toContainText('- power-off worker-2');
+  await expectOnlyAFailed();
   const [off = 0, healed = 0] = inputs.filter(({ kind }) => kind === 'fault').map(({ at }) => at);
-  await expect(comparison()).toContainText(`Same until ${instant(off)}. First difference that a visitor could notice:`);
-  const [, minutes, seconds] = /could notice: (\d+):(\d+\.\d+)/.exec(await comparison().innerText()) ?? [];
+  await expect(measures()).toContainText(`Same until ${instant(off)}. First difference that a visitor could notice:`);
+  const [, minutes, seconds] = /could notice: (\d+):(\d+\.\d+)/.exec(await measures().innerText()) ?? [];
   const noticed = Math.round(Number(minutes) * 60_000 + Number(seconds) * 1_000);
   expect(noticed).toBeGreaterThanOrEqual(Math.floor(off / 1_000));
   expect(noticed).toBeLessThan(healed / 1_000);
-  await expect(comparison().getByRole('group', { name: 'lanes of A' })).toContainText('worker-2 off');
-  await expect(comparison().getByRole('group', { name: 'lanes of B' })).not.toContainText('worker-2 off');
+  await passesAxe('dialog');
+  await page.keyboard.press('Escape');
+  expect(await ids()).toBe('A');
 
-  for (let i = 0; i < 2; i++) await comparison().getByRole('slider').press('PageDown');
-  await expect(worker()).toHaveCSS('outline-style', 'dashed');
-  await expect(worker()).toHaveAttribute('data-state', 'on');
-  await expect(cluster.target('machine:worker-1')).not.toHaveCSS('outline-style', 'dashed');
-  await comparison().getByRole('radio', { name: 'A' }).click();
-  await expect(worker()).toHaveAttribute('data-state', 'off');
-  await expect(comparison().getByRole('radio', { name: 'A' })).toBeFocused();
-  await passesAxe('[data-compare]');
-  await page.getByRole('tab', { name: 'Apps' }).click();
-  await expect(page.locator('[data-pods][data-host=worker-2]').first()).toHaveCSS('outline-style', 'dashed');
-  await page.getByRole('tab', { name: 'Machines' }).click();
-  await comparison().getByRole('button', { name: 'Close' }).click();
-  await button('Back to now').click();
+  await column('B: Without it').getByRole('button', { name: 'Open this cluster' }).click();
+  await arrived('B');
+  expect(await recordingOf(page)).toMatchObject({ until, inputs: inputs.filter(({ kind }) => kind !== 'fault') });
+  await expect(page.getByText('differs from its original')).toHaveCount(0);
+  await inList('A', 'Show');
+  await arrived('A');
 });
 
 test('a dropped fault in the past starts a branch at that moment, and the present stays @sweep', async () => {
@@ -254,13 +255,13 @@ test('an autosave and a file keep all branches @sweep', async () => {
   await button('Branch A').click();
   await expect(row('B').getByRole('textbox')).toHaveValue('my <b>calm</b> day');
   await row('B').getByRole('button', { name: 'Compare with A' }).click();
+  await expect(column('A: Branch A')).toContainText(/\$ \d:\d\d power-off worker-2/);
+  await expectOnlyAFailed();
+  await page.keyboard.press('Escape');
+  await column('B: Branch B').getByRole('button', { name: 'Open this cluster' }).click();
   await arrived('B');
-  await expect(comparison().getByRole('row', { name: 'Failed requests' })).toHaveText(
-    /requests[1-9]\d* of \d+0 of \d+$/,
-  );
   expect([await ids(), await faults()]).toEqual(['ABCDEF', []]);
 
-  await comparison().getByRole('slider').press('Escape');
   await button('Share').click();
   const [file] = await Promise.all([page.waitForEvent('download'), button('Save as a file').click()]);
   await button('Close').click();

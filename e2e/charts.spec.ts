@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import { boxOf, choose, openPaused, run } from './cluster-page.ts';
 import { passTime, statusOf } from './session.ts';
 
-test('metrics cover the whole run, follow the selection, lead to a moment and compare branches', async ({ page }) => {
+test('metrics cover the whole run, follow the selection and lead to a moment', async ({ page }) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 15);
@@ -38,10 +38,6 @@ test('metrics cover the whole run, follow the selection, lead to a moment and co
   const saved = page.waitForEvent('download');
   await choose(page, 'Save as CSV', 'Metrics: web');
   expect(await readFile(await (await saved).path(), 'utf8')).toMatch(/^"second","visits: served.*\n\d+,2,0,0,/s);
-
-  await timeline.getByRole('button', { name: /^Action at .*scale/ }).click();
-  await page.getByRole('group', { name: /scale/ }).getByRole('button', { name: 'Without it?' }).click();
-  await expect(visits).toContainText(/A: 2 failed\s*B: 2 served/);
 });
 
 test('Metrics opens with the memory of an application that leaks @sweep', async ({ page }) => {

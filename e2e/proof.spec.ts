@@ -71,7 +71,8 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   await expect(card.getByRole('list', { name: 'Needed' }).getByRole('code')).toHaveText(['fault power-off worker-1']);
 
   await card.getByRole('button', { name: 'Without it?' }).first().click();
-  await expect(page.getByRole('region', { name: 'Compare A and B' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'B: Without it' })).toContainText('- power-off worker-1');
+  await page.getByRole('banner').getByRole('button', { name: 'Close' }).click();
   await card.getByRole('button', { name: 'Close' }).click();
   await expect(card).toHaveCount(0);
 });

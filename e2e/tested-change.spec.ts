@@ -1,7 +1,7 @@
 // Why? replays the run with changes to the fields that the user wrote.
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { holdProver, openPaused, run, RUNNING_PODS } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { autosavesOf, passTime, statusOf } from './session.ts';
@@ -23,6 +23,8 @@ spec:
       volumeMounts: [{name: data, mountPath: /data}]
   volumes:
     - {name: data, persistentVolumeClaim: {claimName: notes}}`;
+
+const changed = (page: Page) => page.getByRole('region', { name: 'B: With the change' });
 
 test('Why? finds the line, opens it in the editor, and tries the change in a branch', async ({ page, context }) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
@@ -52,7 +54,10 @@ test('Why? finds the line, opens it in the editor, and tries the change in a bra
   await expect(page.locator('.monaco-editor .active-line-number')).toHaveText('10');
 
   await search.getByRole('button', { name: 'Try it' }).press('Enter');
+  await expect(changed(page)).toContainText('- nodeName: worker-1');
+  await changed(page).getByRole('button', { name: 'Open this cluster' }).click();
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
+  await page.getByRole('tab', { name: 'Terminal 1' }).click();
   await expect(cluster.terminal).toContainText('Kubarium leaves out spec.nodeName of pods/notes in this branch.');
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"recording":{"format":"kubarium/3"')]);
   await page.getByRole('button', { name: 'Share' }).click();
@@ -72,6 +77,7 @@ test("an exercise offers the search only as help, and doesn't count its branch a
   await why.getByRole('button', { name: 'Show the diagnosis' }).click();
   await expect(search).toContainText('set back to shop in Service shop');
   await search.getByRole('button', { name: 'Try it' }).click();
+  await changed(page).getByRole('button', { name: 'Open this cluster' }).click();
   await expect(lesson.panel).toContainText('The lesson cannot follow this branch.');
   await page.reload();
   await lesson.ready();

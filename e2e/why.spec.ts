@@ -124,6 +124,7 @@ test('an answer opens a branch without its cause, and a prediction can be tried 
   await passTime(page, 1);
   await ask('Why 50 s');
   await inspector.getByRole('button', { name: 'Without it?' }).click();
+  await page.getByRole('region', { name: 'B: Without it' }).getByRole('button', { name: 'Open this cluster' }).click();
   await expect(page.getByText(/without: .*worker-\d/).first()).toBeVisible();
   await expect(page.getByRole('button', { name: /^Heal: worker-\d is powered off/ })).toHaveCount(1);
 });

@@ -44,7 +44,7 @@ async function outage(studio) {
   await studio.press('Close the inspector');
   await page.getByRole('button', { name: /^Action at .*power-off/ }).click();
   await page.getByRole('group', { name: 'power-off worker-2' }).getByRole('button', { name: 'Without it?' }).click();
-  await page.getByRole('row', { name: 'Failed requests' }).waitFor();
+  await page.locator('main[aria-busy=false]').waitFor();
   await studio.picture('branches');
 }
 

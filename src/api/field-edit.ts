@@ -14,6 +14,9 @@ export interface FieldEdit {
   readonly value?: Json | undefined;
 }
 
+/** The `last` of a What if, whose field keeps its value through every write, and through `kubectl scale`. An empty list of edits ends it. */
+export const EVERY_WRITE = 1_000_000;
+
 const isStep = (step: unknown): boolean =>
   typeof step === 'string' || Number.isInteger(step) || (isObject(step) && typeof step['name'] === 'string');
 

@@ -1,5 +1,5 @@
 import { neededChoices } from '../recording/needed-choices.ts';
-import { MINUTE } from '../sim/env.ts';
+import { MINUTE, type Micros } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
 import { LESSON_FORMAT, type Header } from './lesson.ts';
 
@@ -35,17 +35,22 @@ kubectl create configmap greeting
 Explain what happened.
 `;
 
-/** The text of a lesson that starts where this run stands. The run's secret opens its gateway, so the text lacks it. */
+/** The text of a lesson that starts where this run stands. */
 export function draftOf(recording: Recording, view: Header['view'] = 'machines'): string {
-  const { format, seed, epoch } = recording;
-  const inputs = recording.inputs.filter(({ at }) => at <= recording.until);
-  const until = Math.min(recording.until, (inputs.at(-1)?.at ?? 0) + MAX_IDLE);
-  const topology = { ...recording.topology, secret: '' };
-  const head = JSON.stringify({ format, seed, epoch, topology, until, hash: '', choices: neededChoices(recording) });
-  const json = `${head.slice(0, -1)},"inputs":[\n${inputs.map((input) => JSON.stringify(input)).join(',\n')}\n]}`;
+  const last = recording.inputs.findLast(({ at }) => at <= recording.until);
   return [
     `---\nformat: ${LESSON_FORMAT}\ntitle: My lesson\nsummary: One sentence for the list.\nminutes: 5\nkind: lesson\nview: ${view}\n---\n`,
     STEP,
-    `\`\`\`recording\n${json}\n\`\`\`\n`,
+    recordingBlock(recording, Math.min(recording.until, (last?.at ?? 0) + MAX_IDLE)),
   ].join('\n');
+}
+
+/** The run's secret opens its gateway, so the block lacks it. */
+export function recordingBlock(recording: Recording, until: Micros): string {
+  const { format, seed, epoch } = recording;
+  const inputs = recording.inputs.filter(({ at }) => at <= until);
+  const topology = { ...recording.topology, secret: '' };
+  const head = JSON.stringify({ format, seed, epoch, topology, until, hash: '', choices: neededChoices(recording) });
+  const json = `${head.slice(0, -1)},"inputs":[\n${inputs.map((input) => JSON.stringify(input)).join(',\n')}\n]}`;
+  return `\`\`\`recording\n${json}\n\`\`\`\n`;
 }

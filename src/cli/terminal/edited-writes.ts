@@ -1,13 +1,13 @@
 // In a replay of Why?, the laptop records what kubectl and Helm write, and makes the changes that are being tested.
-import { withEdits, type FieldEdit } from '../../api/field-edit.ts';
+import { EVERY_WRITE, withEdits, type FieldEdit } from '../../api/field-edit.ts';
 import { pathText, valueAt } from '../../lib/field-path.ts';
 import { parseJson } from '../../lib/json-int64.ts';
-import { isObject, readJson, stableStringify } from '../../lib/json.ts';
+import { isObject, readJson, stableStringify, type Json } from '../../lib/json.ts';
 import type { HttpResponse, RequestInit } from '../../sim/net/http.ts';
 import type { Task } from '../../unix/task.ts';
 
 export interface Trial {
-  readonly edits: FieldEdit[];
+  edits: readonly FieldEdit[];
   /** The successful writes so far, by object. */
   readonly counts: Map<string, number>;
 }
@@ -22,7 +22,7 @@ const MAX_CONFLICTS = 5;
 
 export async function sendEdited(trial: Trial, task: Task, request: RequestInit, send: Send): Promise<HttpResponse> {
   const object = objectOf(request);
-  if (object === undefined) return send(request);
+  if (object === undefined) return sendScale(trial, task, request, send);
   const ordinal = trial.counts.get(object) ?? 0;
   const edits = trial.edits.filter((edit) => edit.object === object && edit.first <= ordinal && ordinal <= edit.last);
   const response = await (edits.length === 0 ? send(request) : sendWith(edits, request, send));
@@ -31,12 +31,28 @@ export async function sendEdited(trial: Trial, task: Task, request: RequestInit,
   const revision = Number(valueAt(readJson(response.body), ['metadata', 'resourceVersion']) ?? 0);
   const sent = isPatch(request) ? undefined : request.body;
   task.env.trace({ type: 'client.write', object, ordinal, revision, sent, argv: task.argv, files: filesOf(task) });
-  for (const { path, value } of edits) {
+  await announce(edits, task);
+  return response;
+}
+
+/** A Scale has its replicas at the same path as its workload. Any other request passes unchanged. */
+async function sendScale(trial: Trial, task: Task, request: RequestInit, send: Send): Promise<HttpResponse> {
+  const [url] = request.path.split('?');
+  const edits = trial.edits.filter(
+    ({ object, last, path }) => url === `${object}/scale` && last === EVERY_WRITE && pathText(path) === 'spec.replicas',
+  );
+  const scale = edits.length === 0 ? undefined : readJson(request.body ?? '');
+  if (!isObject(scale)) return send(request);
+  await announce(edits, task);
+  return send({ ...request, body: stableStringify(withEdits(scale as Json, edits)) });
+}
+
+async function announce(edits: readonly FieldEdit[], task: Task): Promise<void> {
+  for (const { object, path, value } of edits) {
     const name = object.split('/').slice(-2).join('/');
     const what = path.length === 0 ? name : `${pathText(path)} of ${name}`;
     await task.printError(`Kubarium ${value === undefined ? 'leaves out' : 'changes'} ${what} in this branch.\n`);
   }
-  return response;
 }
 
 /** Undefined: the request only reads, or writes a subresource. */

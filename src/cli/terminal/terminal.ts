@@ -77,7 +77,8 @@ export function runTerminal(env: Env, loadProvisioner: () => Promise<Provisioner
         return env.spawn(async () => (await laptop.browser()).handle(input.input));
       case 'edits':
         laptop.trial ??= { edits: [], counts: new Map() };
-        return void laptop.trial.edits.push(...input.edits);
+        laptop.trial.edits = input.edits.length === 0 ? [] : [...laptop.trial.edits, ...input.edits];
+        return;
       case 'answer':
         return sessionOf(input.session).answered({ text: input.text, write: input.write });
     }

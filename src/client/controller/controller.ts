@@ -81,6 +81,8 @@ export interface Request<T, M> {
   fileOf(flag: string): string | undefined;
   /** The hash that a replayed recording had in the place of this one. Default: the same. */
   readonly aliasOf?: (hash: string) => string;
+  /** The hashes that this Deployment's templates had in the run that a What if repeats. */
+  readonly hashesOf?: (key: string) => readonly string[];
 }
 
 export interface Plan<M = undefined> {

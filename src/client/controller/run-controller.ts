@@ -1,5 +1,5 @@
 import { imageRelease } from '../../api/releases.ts';
-import { aliasOf } from '../../sim/choices.ts';
+import { ALIAS, aliasOf } from '../../sim/choices.ts';
 import type { KubeObject } from '../../api/types.gen.ts';
 import type { Informer, Key } from '../contract.ts';
 import { logError, logInfo } from '../klog.ts';
@@ -56,6 +56,7 @@ function start<T extends KubeObject, M>(spec: Controller<T, M>, context: Control
       release,
       fileOf: (flag) => env.disk.read(flags.get(flag) ?? ''),
       aliasOf: (hash) => aliasOf(env.choices, hash),
+      hashesOf: (name) => env.choices.recorded(`${ALIAS} ${name}`),
     };
     const plan = spec.reconcile(request);
     if (!plan.writes.every(isReport)) comparisons.set(key, firstComparisons(spec.compare?.(request, plan)));

@@ -1,10 +1,13 @@
 import { pathText, type Path } from '../../lib/field-path.ts';
 import { isObject, type Json } from '../../lib/json.ts';
+import { plainIsString } from '../../lib/yaml/index.ts';
 import type { DifferenceLine } from './experiment.ts';
 
 /** A changed field as a few short lines of YAML. Undefined: the field is absent, or its earlier value isn't known. */
 export function linesOfField(path: Path, before: Json | undefined, after: Json | undefined): DifferenceLine[] {
-  const key = pathText(path.slice(path.findLastIndex((step) => typeof step === 'string')));
+  // A resource's name alone doesn't tell a request from a limit.
+  const isResource = path.at(-3) === 'resources';
+  const key = pathText(path.slice(isResource ? -2 : path.findLastIndex((step) => typeof step === 'string')));
   if (before === undefined && after === undefined) return [{ kind: 'removed', text: key }];
   return [
     ...yamlLines(key, before).map((text) => ({ kind: 'removed', text }) as const),
@@ -19,9 +22,11 @@ function yamlLines(key: string, value: Json | undefined): string[] {
   return [`${key}:`, ...Object.entries(value).map(([name, field]) => `  ${name}: ${flowText(field as Json)}`)];
 }
 
-function flowText(value: Json): string {
+/** YAML on one line. */
+export function flowText(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
-  if (!isObject(value)) return String(value);
+  const isPlain = typeof value === 'string' && /^[\w/](?:[\w./%-]|:\w)*$/.test(value) && plainIsString(value);
+  if (!isObject(value)) return isPlain ? value : JSON.stringify(value);
   const fields = Object.entries(value).map(([name, field]) => `${name}: ${flowText(field as Json)}`);
   return `{${fields.join(', ')}}`;
 }

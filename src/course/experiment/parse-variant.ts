@@ -1,4 +1,5 @@
 // A `variant` block: notes, machines, changed fields and commands.
+import { EVERY_WRITE } from '../../api/field-edit.ts';
 import { KINDS, pathOf } from '../../api/scheme.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import type { Path, Step } from '../../lib/field-path.ts';
@@ -35,7 +36,8 @@ export function readVariant(reader: Reader, block: Block, lesson: Lesson): Varia
   const script: Command[] = [];
   let machines: JsonObject = {};
   for (const row of statementsOf(block).length === 0 ? [] : limited(reader, block)) {
-    const [word, rest] = split(row);
+    const isAlways = /^always\s+(?:change|remove)\s/.test(row.text);
+    const [word, rest] = split(isAlways ? split(row)[1] : row);
     try {
       if (word === 'machines') {
         if (lesson.recording !== undefined) throw new Error('the recording already sets the machines');
@@ -44,7 +46,7 @@ export function readVariant(reader: Reader, block: Block, lesson: Lesson): Varia
         parseTopology({ ...lesson.machines, ...machines });
         lines.push(...Object.entries(own).flatMap(([key, value]) => linesOfField([key], undefined, value)));
       } else if (word === 'change' || word === 'remove') {
-        const { target, edit } = changeOf(rest.text, word === 'change');
+        const { target, edit } = changeOf(rest.text, word === 'change', isAlways ? EVERY_WRITE : 0);
         const own = linesOfField(edit.path, undefined, edit.value);
         changes.push({ line: row.line, target, edit, firstLine: own[0] });
         lines.push(...own);
@@ -61,8 +63,8 @@ export function readVariant(reader: Reader, block: Block, lesson: Lesson): Varia
   return { name: block.words, line: block.line, lines, machines, edits, changes, script };
 }
 
-/** `deployment/shop [-n NAMESPACE] spec.replicas: 3` changes the object when the laptop first writes it. */
-function changeOf(text: string, hasValue: boolean): Pick<Change, 'target' | 'edit'> {
+/** `deployment/shop [-n NAMESPACE] spec.replicas: 3` changes the object when the laptop first writes it, and with `always` at every write. */
+function changeOf(text: string, hasValue: boolean, last: number): Pick<Change, 'target' | 'edit'> {
   const [, type = '', name, namespace = 'default', path, value] =
     /^([\w.-]+)\/(\S+)(?:\s+-n\s+(\S+))?\s+([^\s:]+)(?::\s+(.+))?$/.exec(text) ?? [];
   if (path === undefined || hasValue !== (value !== undefined))
@@ -71,7 +73,7 @@ function changeOf(text: string, hasValue: boolean): Pick<Change, 'target' | 'edi
   const kind = KINDS.find(({ plural, singular, shortNames }) => [plural, singular, ...shortNames].includes(word));
   if (kind === undefined) throw new Error(`"${type}" is not a built-in kind; use kubectl patch for a custom resource`);
   const object = pathOf(kind, kind.namespaced ? namespace : undefined, name);
-  const edit = { object, first: 0, last: 0, path: parsePath(path) };
+  const edit = { object, first: 0, last, path: parsePath(path) };
   return { target: `${type}/${name}`, edit: value === undefined ? edit : { ...edit, value: parseValue(value) } };
 }
 

@@ -47,10 +47,9 @@ beforeAll(async () => {
   times.off = await type('sleep 20');
 });
 
-const sheet = (subject: string, ...names: string[]): Sheet =>
-  sheetOf([{ id: '', series }], { subject, names, end: 180 * SECOND });
+const sheet = (subject: string, ...names: string[]): Sheet => sheetOf(series, { subject, names, end: 180 * SECOND });
 const chart = (subject: string, name: string): Chart => sheet(subject, name).charts[0] ?? expect.fail('no chart');
-const says = (subject: string, name: string, at: number) => chart(subject, name).readAt(at)[0]?.says;
+const says = (subject: string, name: string, at: number) => chart(subject, name).readAt(at).says;
 const valuesAt = ({ lines }: Chart, at: number) =>
   Object.fromEntries(lines.map(({ name, values }) => [name, values[Math.floor(at / SECOND) - 1]]));
 
@@ -101,23 +100,10 @@ test('a selection leads to its subject', () => {
   expect(usualSubject(series)).toBe(WEB);
 });
 
-test('a comparison has one line for each branch, which ends with the branch', () => {
-  const sources = [
-    { id: 'A', series },
-    { id: 'B', series: series.before(times.calm) },
-  ];
-  const { charts } = sheetOf(sources, { subject: WEB, names: ['visits'], end: 180 * SECOND });
-  expect(charts.map((one) => valuesAt(one, times.calm))).toEqual([{ 'A served': 4, 'B served': 4 }]);
-  expect(charts.map((one) => valuesAt(one, times.off))).toEqual([{ 'A served': 0, 'B served': null }]);
-});
-
 test('CSV headers keep their released names', () => {
   const headers = csvOf(sheet('control-plane')) + csvOf(sheet(WEB));
   for (const name of ['requests: answered', 'requests: refused', 'time: 95 %', 'dns: asked', 'pods: wanted'])
     expect(headers).toContain(`"${name} (`);
-  const branches = ['A', 'B'].map((id) => ({ id, series }));
-  const comparison = sheetOf(branches, { subject: WEB, names: ['time'], end: 180 * SECOND });
-  expect(csvOf(comparison)).toContain('"time: A 95 % (microseconds)","time: B 95 % (microseconds)"');
 });
 
 function small(name: string): Chart {
@@ -126,7 +112,7 @@ function small(name: string): Chart {
     { ...bar, name, values: [null, 8, 2] },
     { ...bar, name: 'b', values: [null, 1, 1] },
   ];
-  return { name: 'n', title: 'Title', unit: 'count', lines, readAt: () => [] };
+  return { name: 'n', title: 'Title', unit: 'count', lines, readAt: () => ({ says: '' }) };
 }
 
 test('bars are stacked, and their names keep apart', () => {

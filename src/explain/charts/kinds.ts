@@ -31,8 +31,6 @@ export interface ChartKind {
   readonly unit: Unit;
   /** `peaks`: the highest values of the entire run. */
   readonly lines: (peaks: Values) => readonly Measure[];
-  /** The line that stands for the chart in a comparison. Default: the first. */
-  readonly main?: Measure;
   readonly read: (values: Values) => Reading;
 }
 
@@ -107,7 +105,6 @@ function podUsageChart(title: string, resource: string, unit: Unit): ChartKind {
   return {
     title,
     unit,
-    main,
     lines: (peaks) => [
       line('request', 'ink-3', 'dotted', bound('requests')),
       ...((peaks.get('running') ?? 0) > (peaks.get('runs') ?? 0) ? [average, main] : [{ ...main, name: 'used' }]),
@@ -132,7 +129,6 @@ function machineUsageChart(title: string, resource: string, unit: Unit): ChartKi
   return {
     title,
     unit,
-    main: line('all Pods', 'app-1', 'solid', total),
     lines(peaks) {
       // Both charts of a machine name the same pods in the same colours.
       const byMemory = membersOf(peaks, 'memory');

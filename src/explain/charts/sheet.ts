@@ -3,7 +3,7 @@ import { CHART_NAMES, CONTROL_PLANE, kindOf } from '../../observe/series/choice.
 import { addressTrack, type Series } from '../../observe/series/series.ts';
 import { add, averageOf, type Point, type Values } from '../../observe/series/track.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { KINDS, type ChartKind, type Appearance, type Measure, type Reading, type Unit } from './kinds.ts';
+import { KINDS, type ChartKind, type Appearance, type Reading, type Unit } from './kinds.ts';
 
 export interface Line extends Appearance {
   /** One for each step from the start of the run. Null: nothing was measured. */
@@ -17,8 +17,7 @@ export interface Chart {
   readonly lines: readonly Line[];
   /** Earlier steps do not count for the height of the axis. */
   readonly scaledFrom?: number;
-  /** One reading for each branch. */
-  readAt(at: Micros): Reading[];
+  readAt(at: Micros): Reading;
 }
 
 export interface Sheet {
@@ -29,12 +28,6 @@ export interface Sheet {
   readonly end: Micros;
   /** Empty: the run has no such subject. */
   readonly charts: readonly Chart[];
-}
-
-/** A run, or one of the branches of a comparison. */
-export interface Source {
-  readonly id: string;
-  readonly series: Series;
 }
 
 export interface SheetRequest {
@@ -53,22 +46,22 @@ const BOOT: Micros = 8 * SECOND;
 export const subjectText = (subject: string): string =>
   subject === CONTROL_PLANE ? 'control plane' : subject.replace('/default/', '/');
 
-export function sheetOf(sources: readonly Source[], { subject, names, end, steps = 180 }: SheetRequest): Sheet {
+export function sheetOf(series: Series, { subject, names, end, steps = 180 }: SheetRequest): Sheet {
   const step = Math.max(1, Math.ceil(end / steps / SECOND)) * SECOND;
-  const until = Math.max(...sources.map(({ series }) => series.until));
-  const branches = sources.map((source) => branchDataOf(source, subject, step, until));
+  const { until } = series;
+  const data = dataOf(series, subject, step);
   const kinds = KINDS[kindOf(subject)];
-  const lacksVisits = kindOf(subject) === 'application' && branches.every(({ tracks }) => tracks.length === 1);
+  const lacksVisits = kindOf(subject) === 'application' && data.tracks.length === 1;
   const usual = Object.keys(kinds).slice(lacksVisits ? CHART_NAMES.visitors.length : 0);
   const chosen = names.filter((name) => Object.hasOwn(kinds, name));
-  const shown = !sources.some(({ series }) => series.tracks.has(subject)) ? [] : chosen.length > 0 ? chosen : usual;
+  const wanted = chosen.length > 0 ? chosen : usual;
+  const shown = series.tracks.has(subject) ? wanted : [];
   const scaledFrom = subject === CONTROL_PLANE && until > 2 * BOOT ? Math.ceil(BOOT / step) : 0;
-  const charts = shown.flatMap((name) => (kinds[name] ? { ...chartOf(name, kinds[name], branches), scaledFrom } : []));
+  const charts = shown.flatMap((name) => (kinds[name] ? { ...chartOf(name, kinds[name], data), scaledFrom } : []));
   return { subject, step, until, end, charts };
 }
 
-interface BranchData {
-  readonly id: string;
+interface SubjectData {
   readonly until: Micros;
   /** The subject's own, and those of the addresses that lead to it. */
   readonly tracks: readonly (readonly Point[])[];
@@ -76,7 +69,8 @@ interface BranchData {
   readonly peaks: Values;
 }
 
-function branchDataOf({ id, series }: Source, subject: string, step: Micros, until: Micros): BranchData {
+function dataOf(series: Series, subject: string, step: Micros): SubjectData {
+  const { until } = series;
   const addresses = [...series.reached.values()].filter(({ application }) => application === subject);
   const tracks = [subject, ...addresses.map(({ url }) => addressTrack(url))].map(
     (name) => series.tracks.get(name) ?? [],
@@ -84,10 +78,10 @@ function branchDataOf({ id, series }: Source, subject: string, step: Micros, unt
   const cells = Array.from({ length: Math.ceil(until / step) }, (_, i) => sumOf(tracks, i * step, (i + 1) * step));
   const peaks: Values = new Map();
   for (const cell of cells) cell?.forEach((value, name) => peaks.set(name, Math.max(value, peaks.get(name) ?? 0)));
-  return { id, until: series.until, tracks, cells, peaks };
+  return { until, tracks, cells, peaks };
 }
 
-function sumOf([own = [], ...addresses]: BranchData['tracks'], from: Micros, to: Micros): Values | undefined {
+function sumOf([own = [], ...addresses]: SubjectData['tracks'], from: Micros, to: Micros): Values | undefined {
   const sum = averageOf(own, from, to);
   if (sum === undefined) return undefined;
   for (const track of addresses) {
@@ -99,32 +93,20 @@ function sumOf([own = [], ...addresses]: BranchData['tracks'], from: Micros, to:
   return sum;
 }
 
-function chartOf(name: string, { title, unit, lines, main, read }: ChartKind, branches: readonly BranchData[]): Chart {
-  const isComparison = branches.length > 1;
-  const measures = ({ id, peaks }: BranchData, i: number): readonly Measure[] => {
-    if (!isComparison) return lines(peaks);
-    const appearance =
-      i === 0 ? ({ colour: 'app-1', style: 'solid' } as const) : ({ colour: 'app-3', style: 'dashed' } as const);
-    return (main ? [main] : lines(peaks).slice(0, 1)).map((one) => ({
-      ...one,
-      ...appearance,
-      name: `${id} ${one.name}`,
-      csvName: `${id} ${one.csvName ?? one.name}`,
-    }));
-  };
-  const drawn = branches.flatMap((branch, i) =>
-    measures(branch, i).map(({ of, ...appearance }) => ({
-      ...appearance,
-      values: branch.cells.map((cell) => (cell && of(cell)) ?? null),
-    })),
-  );
+function chartOf(
+  name: string,
+  { title, unit, lines, read }: ChartKind,
+  { until, tracks, cells, peaks }: SubjectData,
+): Chart {
+  const drawn = lines(peaks).map(({ of, ...appearance }) => ({
+    ...appearance,
+    values: cells.map((cell) => (cell && of(cell)) ?? null),
+  }));
   const width = unit === 'a second' || unit === 'microseconds' ? READING_WINDOW : SECOND;
-  const readAt = (at: Micros): Reading[] =>
-    branches.map(({ id, tracks, until }) => {
-      const to = Math.min(until, at - (at % SECOND));
-      const values = isComparison && at - until > READING_WINDOW ? undefined : sumOf(tracks, to - width, to);
-      const reading = values === undefined ? { says: 'no data' } : read(values);
-      return isComparison ? { ...reading, says: `${id}: ${reading.says}` } : reading;
-    });
+  const readAt = (at: Micros): Reading => {
+    const to = Math.min(until, at - (at % SECOND));
+    const values = sumOf(tracks, to - width, to);
+    return values === undefined ? { says: 'no data' } : read(values);
+  };
   return { name, title, unit, lines: drawn.filter(({ values }) => values.some((value) => value !== null)), readAt };
 }

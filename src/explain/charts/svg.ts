@@ -54,7 +54,7 @@ export function svgOf(sheet: Sheet, flags: readonly Flag[], paint: Paint): strin
 function rowOf(chart: Chart, sheet: Sheet, paint: Paint): string {
   const { lines, highest, labels } = shapeOf(chart, 15 / ROW_HEIGHT);
   const right = xOf(sheet.until, sheet);
-  const notes = [...chart.readAt(sheet.until).map(({ says }) => says), `up to ${amountText(highest, chart.unit)}`];
+  const notes = [chart.readAt(sheet.until).says, `up to ${amountText(highest, chart.unit)}`];
   return [
     `<desc>${escapeXml(chartText(chart, sheet.step))}</desc>`,
     `<path d="M${PLOT_LEFT} ${ROW_HEIGHT}h${PLOT_WIDTH}" stroke="${paint('line-strong')}"/>`,

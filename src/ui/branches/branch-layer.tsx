@@ -1,19 +1,15 @@
 // Everything of branches that the page draws. It loads after the first picture.
 import { useSyncExternalStore, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
-import { Boundary, inCard, late, recoveries } from '../widgets/boundary.tsx';
+import { recoveries } from '../widgets/boundary.tsx';
 import { useView } from '../session/use-run.ts';
 import { BarTools } from './bar-tools.tsx';
 import { useBranchKeys } from './branch-commands.ts';
 import { BranchesDialog } from './branches-dialog.tsx';
 import { useKeptFocus } from './kept-focus.ts';
 import { TimelineTools } from './timeline-tools.tsx';
-import { useBranchesState } from './use-branches.ts';
-
-const Compare = late(async () => (await import('./compare.tsx')).Compare);
 
 export function BranchLayer(): ReactNode {
-  const compared = useBranchesState((state) => state.compared);
   const isListed = useView((view) => view.dialog === 'branches');
   // React reads it again after the first render, when the timeline is in the document.
   const tools = useSyncExternalStore(recoveries.subscribe, () => document.getElementById('timeline-tools'));
@@ -24,11 +20,6 @@ export function BranchLayer(): ReactNode {
     <>
       {tools !== null && createPortal(<TimelineTools />, tools)}
       {bar !== null && createPortal(<BarTools />, bar)}
-      {compared !== undefined && (
-        <Boundary part="The comparison" frame={inCard}>
-          <Compare ids={compared} />
-        </Boundary>
-      )}
       {isListed && <BranchesDialog />}
     </>
   );

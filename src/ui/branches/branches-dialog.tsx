@@ -5,7 +5,7 @@ import app from '../widgets/app.module.css';
 import { closeDialog, Modal } from '../widgets/modal.tsx';
 import { duration, instant } from '../../observe/selectors/time-text.ts';
 import type { Branch } from '../session/branches/branch.ts';
-import { useRun } from '../session/use-run.ts';
+import { usePage, useRun } from '../session/use-run.ts';
 import css from './branches.module.css';
 import { useBranches, useBranchesState } from './use-branches.ts';
 
@@ -34,6 +34,7 @@ export function BranchesDialog(): ReactNode {
 
 function Row({ branch }: { readonly branch: Branch }): ReactNode {
   const run = useRun();
+  const page = usePage();
   const branches = useBranches();
   const { list, shown } = useBranchesState((state) => state);
   const [asks, setAsks] = useState(false);
@@ -51,6 +52,8 @@ function Row({ branch }: { readonly branch: Branch }): ReactNode {
     </button>
   );
   const pair = from?.branch === shown || id > shown ? ([shown, id] as const) : ([id, shown] as const);
+  const compare = (): void =>
+    void import('../what-if/compare-runs.ts').then(({ compareBranches }) => compareBranches(page, pair));
   return (
     <li aria-label={`Branch ${id}`} aria-current={id === shown}>
       <b className={css.id}>{id}</b>
@@ -73,7 +76,7 @@ function Row({ branch }: { readonly branch: Branch }): ReactNode {
       </small>
       <div>
         {!asks && id !== shown && button('Show', () => branches.show(id), true)}
-        {!asks && id !== shown && button(`Compare with ${shown}`, () => branches.compare(...pair), true)}
+        {!asks && id !== shown && button(`Compare with ${shown}`, compare, true)}
         {asks && button(`Delete ${id}`, () => branches.remove(id))}
         {list.length > 1 && !branch.isPinned && button(asks ? 'Keep it' : 'Delete', () => setAsks(!asks))}
       </div>

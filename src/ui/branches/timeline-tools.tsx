@@ -6,7 +6,7 @@ import { instant } from '../../observe/selectors/time-text.ts';
 import { scaleOf } from '../timeline/timeline-lanes.ts';
 import { NoticeMarks } from './notice-marks.tsx';
 import { actionsIn, titleOf } from '../session/branches/actions.ts';
-import { useRun, useRunState, useTrace } from '../session/use-run.ts';
+import { usePage, useRun, useRunState, useTrace } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { percent } from '../timeline/line.tsx';
 import { useIsWaiting } from './branch-card.tsx';
@@ -54,8 +54,8 @@ const Marks = memo(function Marks({ end }: { readonly end: number }): ReactNode 
 });
 
 function Mark({ mark: { at, room, actions }, end }: { readonly mark: ActionMark; readonly end: number }): ReactNode {
-  const branches = useBranches();
-  const { playhead } = useRun();
+  const page = usePage();
+  const run = useRun();
   const label = `${instant(at)}: ${actions.map(titleOf).join(', ')}`;
   return (
     <TimelineMark at={at} room={room} end={end} label={`Action at ${label}`} title={`${label}. Without it?`}>
@@ -65,12 +65,18 @@ function Mark({ mark: { at, room, actions }, end }: { readonly mark: ActionMark;
             type="button"
             className={css.time}
             title="Show this moment"
-            onClick={() => playhead.lookAt(action.at)}
+            onClick={() => run.playhead.lookAt(action.at)}
           >
             {instant(action.at)}
           </button>
           <code translate="no">{titleOf(action)}</code>
-          <button type="button" className={app.button} onClick={() => void branches.without(action)}>
+          <button
+            type="button"
+            className={app.button}
+            onClick={() =>
+              void import('../what-if/compare-runs.ts').then(({ compareWithout }) => compareWithout(page, run, action))
+            }
+          >
             Without it?
           </button>
         </div>

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { amountText } from '../../explain/charts/kinds.ts';
-import { sheetOf, subjectText, type Chart, type Sheet, type Source } from '../../explain/charts/sheet.ts';
+import { sheetOf, subjectText, type Chart, type Sheet } from '../../explain/charts/sheet.ts';
 import { mark } from '../../observe/selectors/time-text.ts';
 import { choiceOf, kindOf } from '../../observe/series/choice.ts';
 import { subjectOf, usualSubject } from '../../observe/series/subjects.ts';
@@ -20,37 +20,29 @@ import { leakFirst, leakingApplications } from './leak.ts';
 import { Plot } from './plot.tsx';
 import { useSize } from './use-size.ts';
 
-interface Props {
-  readonly end: Micros;
-  /** The branches of a comparison. Default: the shown run. */
-  readonly sides?: readonly { readonly id: string; readonly run: Run }[];
-}
-
 const TICKS = 6;
 
 const modelOf = ({ trace }: Run): Model => trace.getState().live.model;
 
 /** The opened timeline. Its parent lays the playhead over it, and renders it again as time passes. */
-export function Charts({ end, sides }: Props): ReactNode {
+export function Charts({ end }: { readonly end: Micros }): ReactNode {
   const run = useRun();
   const words = useView((view) => view.charts ?? 'on');
   const isVeiled = useVeil() === 'exercise';
-  const sources = (sides ?? [{ id: '', run }]).map(({ id, run: own }): Source => ({ id, series: modelOf(own).series }));
-  const progress = sources.map(({ id, series }) => `${id} ${series.until}`).join();
+  const { series } = modelOf(run);
   const sheet = useMemo(() => {
-    const { series } = modelOf(run);
     const leaking = isVeiled ? [] : leakingApplications(modelOf(run));
     const { subject = selectedSubject(run) ?? leaking[0] ?? usualSubject(series), names } = choiceOf(words);
-    const made = sheetOf(sources, { subject, names, end });
+    const made = sheetOf(series, { subject, names, end });
     return names.length === 0 && leaking.includes(subject) ? { ...made, charts: leakFirst(made.charts) } : made;
-    // eslint-disable-next-line react-hooks/exhaustive-deps -- `progress` tells that the sources have changed
-  }, [run, words, end, progress, isVeiled]);
+    // eslint-disable-next-line react-hooks/exhaustive-deps -- `until` tells that the series has changed
+  }, [run, words, end, series.until, isVeiled]);
   useEffect(() => followSelection(run), [run]);
   const flags = placeFlags(isVeiled ? [] : allFlags(modelOf(run)), end);
   return (
     <div className={css.charts}>
       <div className={css.head}>
-        <ChartMenu sources={sources} sheet={sheet} flags={flags} />
+        <ChartMenu series={series} sheet={sheet} flags={flags} />
         <div className={css.axis}>
           <Flags flags={flags} end={end} />
           {Array.from({ length: TICKS }, (_, i) => (
@@ -127,14 +119,13 @@ function Rows({ sheet, flags }: { readonly sheet: Sheet; readonly flags: readonl
 /** The values at the playhead. */
 function Caption({ chart }: { readonly chart: Chart }): ReactNode {
   const at = useTrace(({ status: { now } }) => now - (now % SECOND));
+  const { says, tone } = chart.readAt(at);
   return (
     <p className={css.caption}>
       <b>{chart.title}</b>
-      {chart.readAt(at).map(({ says, tone }, i) => (
-        <span key={i} data-tone={tone} title={says}>
-          {says}
-        </span>
-      ))}
+      <span data-tone={tone} title={says}>
+        {says}
+      </span>
     </p>
   );
 }

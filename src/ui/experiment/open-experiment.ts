@@ -2,6 +2,7 @@
 import { createElement, type ComponentType } from 'react';
 import { create } from 'zustand';
 import type { Play } from '../../course/experiment/play.ts';
+import { withEditsEnded } from '../../course/experiment/what-if.ts';
 import { must } from '../../lib/assert.ts';
 import type { Recording } from '../../sim/session.ts';
 import { closeDrill } from '../drill/open-drill.ts';
@@ -44,7 +45,8 @@ export async function openExperiment(home: Page, play: Play, options: OpeningOpt
   const comparison = new Comparison(must(home.hub), play, options);
   const Frame = options.Frame ?? (await import('../frame/experiment-page.tsx')).ExperimentPage;
   closeOpen?.();
-  closeDrill();
+  // A drill's replay is a guest, and the user returns to it.
+  if (home.isGuest !== true) closeDrill();
   const resumeRun = pauseRun(home);
   const forget = options.isTransient ? undefined : keepPlay(comparison, hash);
   const close = (): void => {
@@ -75,7 +77,7 @@ export async function openExperiment(home: Page, play: Play, options: OpeningOpt
       const recording = comparison.state.getState().columns[index]?.run.work.recording();
       if (recording === undefined) return;
       close();
-      continueWith(recording, index);
+      continueWith(withEditsEnded(recording), index);
     },
   };
   const onNavigate = (): boolean => {

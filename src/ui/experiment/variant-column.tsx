@@ -8,6 +8,7 @@ import { targetId } from '../stores/view-store.ts';
 import { Boundary } from '../widgets/boundary.tsx';
 import css from './column.module.css';
 import type { Column } from './comparison.ts';
+import { useMissedActions } from './missed-actions.ts';
 import { Picture } from './picture.tsx';
 import { ScoreBox } from './score-box.tsx';
 import { sentenceOf } from './sentence.ts';
@@ -38,6 +39,7 @@ export function VariantColumn(props: Props): ReactNode {
   const { view, score } = comparison.experiment;
   const isPredicted = useComparisonState(({ guess }) => guess === index);
   const canOpen = useComparisonState(({ phase }) => phase === 'ready') && failure === undefined;
+  const missed = useMissedActions(index);
   return (
     <section
       className={css.column}
@@ -68,6 +70,7 @@ export function VariantColumn(props: Props): ReactNode {
             {kind === 'command' ? text.split(' ').flatMap((word, j) => [<code key={j}>{word}</code>, ' ']) : text}
           </span>
         ))}
+        {missed !== '' && <strong role="alert">{missed}</strong>}
       </pre>
       {failure !== undefined && (
         <div className={css.failure} role="alert">

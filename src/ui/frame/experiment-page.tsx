@@ -7,6 +7,7 @@ import { CommandMenu } from '../commands/command-menu.tsx';
 import { NEXT_PANE, usePaneKeys } from '../commands/pane-keys.ts';
 import { opens, useCommands, type Command } from '../commands/registry.ts';
 import { TOGGLE_CHARACTER_KEYS, useShortcuts } from '../commands/shortcuts.ts';
+import { AllMeasuresButton } from '../experiment/all-measures.tsx';
 import { EditButton } from '../experiment/edit-button.tsx';
 import { ExperimentScreen } from '../experiment/experiment-screen.tsx';
 import { useComparisonState, useExperiment } from '../experiment/use-comparison.ts';
@@ -18,6 +19,7 @@ import { RunContext, useRun, useTrace, useView } from '../session/use-run.ts';
 import { enterTerminal } from '../session/terminal-lines.ts';
 import { promptOf, type Turn } from '../session/terminals.ts';
 import { TouchKeys } from '../terminal/touch-keys.tsx';
+import { SaveButton } from '../what-if/save-button.tsx';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { FullScreenButton } from '../widgets/full-screen.tsx';
 import { useLayout } from '../widgets/panes/frame-store.ts';
@@ -84,7 +86,16 @@ function Frame(): ReactNode {
     <div className={css.page} data-layout={isPhone ? 'phone' : layout}>
       <Bar terminal={terminal} hasTerminal={hasTerminal} />
       <Boundary part="The experiment">
-        <ExperimentScreen tools={!isReadOnly && <FaultTools />} buttons={<EditButton />} />
+        <ExperimentScreen
+          tools={!isReadOnly && <FaultTools />}
+          buttons={
+            <>
+              <AllMeasuresButton />
+              <EditButton />
+              {!isReadOnly && <SaveButton />}
+            </>
+          }
+        />
       </Boundary>
       {hasTerminal && <TerminalPane takesFocus={isOpened === true} />}
       <DropZone take={undefined} />

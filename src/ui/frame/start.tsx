@@ -59,8 +59,8 @@ const TERMINAL = (
 /** Gives `children` the page and its shown run. They mount again for each run and each branch. */
 export function Root({ page, children }: { readonly page: Page; readonly children: ReactNode }): ReactNode {
   const shown = useStore(page.state, (state) => state.guest ?? page);
-  const { run, opened, switched } = useStore(shown.state);
-  const screen = useStore(page.state, (state) => state.screen);
+  const { run, opened, switched, screen: own } = useStore(shown.state);
+  const screen = useStore(page.state, (state) => own ?? state.screen);
   useMysteryVeil(run);
   const content = run && <Fragment key={`${opened} ${switched} ${shown === page}`}>{children}</Fragment>;
   return (

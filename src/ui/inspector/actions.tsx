@@ -7,6 +7,7 @@ import type { Target } from '../../observe/model/target.ts';
 import { targetId } from '../stores/view-store.ts';
 import { showBrowser } from '../widgets/panes/browser-pane.ts';
 import css from './actions.module.css';
+import { WhatIfButton } from './what-if-button.tsx';
 
 /** Buttons that change the selection. Each types its command into the terminal, so that students learn it. */
 export function Actions({ target }: { readonly target: Target }): ReactNode {
@@ -37,6 +38,7 @@ export function Actions({ target }: { readonly target: Target }): ReactNode {
           Set an image
         </button>
       )}
+      <WhatIfButton target={target} />
       {isOpen && <ImageForms actions={actions} done={() => setImageOf(undefined)} />}
     </div>
   );

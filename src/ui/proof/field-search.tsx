@@ -1,15 +1,16 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { diffOf } from '../../explain/proof/field-diff.ts';
-import { changeReport, changeText } from '../../explain/proof/field-report.ts';
+import { changeReport } from '../../explain/proof/field-report.ts';
 import { lastWriteOf } from '../../observe/selectors/log-rows.ts';
 import type { Goal } from '../../proof/fields/goal.ts';
 import { findAgain } from '../../proof/fields/source-line.ts';
-import { editsInput, maxReplaysFor, type FieldChange, type FieldSearch } from '../../proof/fields/tested-change.ts';
+import { maxReplaysFor, type FieldChange, type FieldSearch } from '../../proof/fields/tested-change.ts';
 import { visibleFiles } from '../session/laptop-files.ts';
 import { tell } from '../session/messages.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { initialVersion } from '../session/use-release.ts';
+import { useIsPageRun } from '../session/use-page-run.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import { openPanel } from '../widgets/panes/frame-store.ts';
 import { backgroundSearch, SearchControls, type SearchStatus } from './background-search.tsx';
@@ -76,6 +77,7 @@ function summaryOf(status: SearchStatus<FieldSearch> | undefined): string {
 function Actions({ search: { changes, until } }: { readonly search: FieldSearch }): ReactNode {
   const page = usePage();
   const run = useRun();
+  const isPageRun = useIsPageRun();
   const exists = async (file: string): Promise<boolean> => {
     const { samplesFor } = await import('../../cli/terminal/samples/index.ts');
     const { files, drafts } = run.work.state.getState();
@@ -89,20 +91,8 @@ function Actions({ search: { changes, until } }: { readonly search: FieldSearch 
     run.view.getState().set({ left: { kind: 'editor', file: source.file, line: source.line } });
     if (source.line === undefined) tell(run, `${source.file} has changed, and the line could not be found again.`);
   };
-  const tryIt = async (): Promise<void> => {
-    const { branchesOf } = await import('../session/branches/branches.ts');
-    const { inputs = [], until: end = 0 } = run.work.recording() ?? {};
-    const text = changes.map(changeText).join(', ');
-    const input = editsInput(
-      inputs,
-      changes.map((change) => change.edit),
-    );
-    const branch = { without: [], inputs: [input], name: `with: ${text}`, until: Math.max(end, until), running: true };
-    // The terminal shows where the change is made.
-    const { session, set } = run.view.getState();
-    set({ left: { kind: 'terminal', session } });
-    await branchesOf(page).start(branch, `Running it again with ${text}. Your files stay as they are.`);
-  };
+  const tryIt = async (): Promise<void> =>
+    (await import('../what-if/compare-runs.ts')).compareTested(page, run, changes, until);
   return (
     <footer>
       {changes.map((change) => (
@@ -112,9 +102,11 @@ function Actions({ search: { changes, until } }: { readonly search: FieldSearch 
             : `Open ${change.source?.file ?? change.object.name} in the editor`}
         </button>
       ))}
-      <button type="button" title="Replays the run with this change in a branch" onClick={() => void tryIt()}>
-        Try it
-      </button>
+      {isPageRun && (
+        <button type="button" title="Replays the run with and without this change" onClick={() => void tryIt()}>
+          Try it
+        </button>
+      )}
     </footer>
   );
 }

@@ -2,13 +2,11 @@ import type { UserAction } from '../../proof/actions.ts';
 import type { Proof } from '../../proof/proof.ts';
 import { copyText } from '../base/copy-text.ts';
 import type { Step } from '../../explain/why.ts';
-import { actionsIn, titleOf } from '../session/branches/actions.ts';
-import { branchesOf } from '../session/branches/branches.ts';
-import { tell } from '../session/messages.ts';
+import { actionsIn } from '../session/branches/actions.ts';
 import type { Page } from '../session/page.ts';
 import { mayShare } from '../share/ask-about-secrets.tsx';
 import { linkTo } from '../share/run-link.ts';
-import { useProof, type ProofRequest } from './proof-store.ts';
+import type { ProofRequest } from './proof-store.ts';
 import { reportOf } from '../../explain/proof/report.ts';
 import { sheetOf } from '../../explain/charts/sheet.ts';
 import { choiceOf } from '../../observe/series/choice.ts';
@@ -18,16 +16,12 @@ import { linkWith } from '../base/single-file.ts';
 /** The width of a chart in a report, in characters. */
 const REPORT_STEPS = 40;
 
-/** Opens a branch of the proved run without the action, and compares the two. */
+/** Compares the proved run with one that lacks the action. */
 export async function showWithout(page: Page, { run }: ProofRequest, action: UserAction): Promise<void> {
-  const branches = branchesOf(page);
-  const from = branches.state.getState().list.find((branch) => branch.run === run)?.id;
-  if (from === undefined) return tell(run, 'This proof’s branch was deleted.', true);
   // The proof does not know a heal that came after its effect.
   const whole = actionsIn(run).find(({ inputs }) => inputs[0] === action.inputs[0]);
-  const without = [...new Set([...action.inputs, ...(whole?.inputs ?? [])])];
-  useProof.setState({ isFolded: true });
-  await branches.start({ from, without, compare: true, name: `without: ${titleOf(action)}` });
+  const inputs = [...new Set([...action.inputs, ...(whole?.inputs ?? [])])];
+  await (await import('../what-if/compare-runs.ts')).compareWithout(page, run, { ...action, inputs });
 }
 
 export async function copyReport(
@@ -40,7 +34,7 @@ export async function copyReport(
   const { history, world, series } = run.trace.getState().live.model;
   const { notices, visits } = history;
   const { subject, names } = choiceOf(run.view.getState().charts ?? 'on');
-  const charts = sheetOf([{ id: '', series }], {
+  const charts = sheetOf(series, {
     subject: subject ?? subjectOf(series, world, target) ?? usualSubject(series),
     names,
     end: series.until,

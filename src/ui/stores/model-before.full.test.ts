@@ -2,13 +2,11 @@ import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '../../cluster/cluster.ts';
 import { LOOKAHEAD, SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
-import { differences } from '../branches/differences.ts';
-import { worldAt } from './journal.ts';
 import { cutBefore, modelBefore } from './model-before.ts';
 import { createModel, foldEvent, type Model } from './trace-store.ts';
 
 const events: TraceEvent[] = [];
-const times = { command: 0, fault: 0, heal: 0, latency: 0 };
+const times = { command: 0, fault: 0, heal: 0 };
 
 beforeAll(async () => {
   const onTrace = (more: readonly TraceEvent[]): void => more.forEach((event) => events.push(event));
@@ -24,7 +22,6 @@ beforeAll(async () => {
   times.heal = cluster.now;
   cluster.fault('heal all');
   await cluster.runFor(10 * SECOND);
-  times.latency = cluster.now;
   cluster.fault('latency 1ms deploy/web');
   await cluster.runFor(SECOND);
 }, 120_000);
@@ -79,19 +76,4 @@ test('no record of the journal lies just behind a cut, and a journal that is too
   }
   parent.journal.segments.shift();
   expect(cutBefore(parent, SECOND / 10)).toBe(0);
-});
-
-test('two moments differ in the machine that lost power and in its pod, and a moment equals itself', () => {
-  const { journal } = fold(0, Infinity);
-  const [before, after] = [worldAt(journal, times.fault - 1), worldAt(journal, times.fault + SECOND)];
-  expect(differences(before, worldAt(journal, times.fault - 1))).toEqual([]);
-  const found = differences(after, before);
-  expect(found.filter(({ kind }) => kind !== 'pod')).toEqual([{ kind: 'machine', host: 'worker-1' }]);
-  expect(found).toContainEqual(expect.objectContaining({ key: expect.stringContaining('/pods/default/web-') }));
-});
-
-test('a Pod differs when only one world has a fault on it', () => {
-  const { journal } = fold(0, Infinity);
-  const found = differences(worldAt(journal, times.latency + 1), worldAt(journal, times.latency - 1));
-  expect(found).toEqual([expect.objectContaining({ key: expect.stringContaining('/pods/default/web-') })]);
 });

@@ -1,19 +1,22 @@
 import type { ReactNode } from 'react';
 import type { Named } from '../../proof/actions.ts';
+import { useIsPageRun } from '../session/use-page-run.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import css from './why.module.css';
 
-const load = () => import('../session/branches/branches.ts');
-
-/** Runs a branch without one of the user's actions, and compares it with the shown one. */
+/** Compares the shown run with one that lacks one of the user's actions. */
 export function WithoutButton({ action, text }: { readonly action: Named; readonly text: string }): ReactNode {
   const page = usePage();
+  const run = useRun();
+  const compare = async (): Promise<void> =>
+    (await import('../what-if/compare-runs.ts')).compareWithout(page, run, action);
+  if (!useIsPageRun()) return null;
   return (
     <button
       type="button"
       className={css.button}
-      title={`Replays the run in a branch without this action: ${text}`}
-      onClick={() => void load().then(({ branchesOf }) => branchesOf(page).without(action))}
+      title={`Replays the run without this action: ${text}`}
+      onClick={() => void compare()}
     >
       Without it?
     </button>
@@ -25,7 +28,7 @@ export function TrialButton({ command }: { readonly command: string }): ReactNod
   const page = usePage();
   const { trace } = useRun();
   const start = async (): Promise<void> => {
-    const { branchesOf } = await load();
+    const { branchesOf } = await import('../session/branches/branches.ts');
     const at = trace.getState().status.now;
     await branchesOf(page).start({
       at,
@@ -34,6 +37,7 @@ export function TrialButton({ command }: { readonly command: string }): ReactNod
       running: true,
     });
   };
+  if (!useIsPageRun()) return null;
   return (
     <button type="button" className={css.button} title={`fault ${command}`} onClick={() => void start()}>
       Try it in a branch

@@ -86,6 +86,7 @@ export function reconcileDeployment({
   cache,
   now,
   aliasOf = (own) => own,
+  hashesOf,
 }: Request<Deployment, undefined>): Plan {
   if (d === undefined) return NOTHING;
   if (Object.keys(d.spec.selector).length === 0) {
@@ -100,7 +101,10 @@ export function reconcileDeployment({
   const paused = pausedCondition(d, now);
   if (paused !== undefined) return paused;
   if (d.spec.paused === true || isScaling(d, claimed)) return sync(d, sets, now);
-  const hash = (): string => aliasOf(podTemplateHash(d.spec.template, d.status?.collisionCount));
+  const isFree = (hash: string): boolean => !claimed.some(({ metadata }) => metadata.name.endsWith(hash));
+  const hash = (): string =>
+    hashesOf?.(`${d.metadata.namespace}/${d.metadata.name}`).find(isFree) ??
+    aliasOf(podTemplateHash(d.spec.template, d.status?.collisionCount));
   return isRolling(d) ? rollingUpdate(d, sets, hash, now) : recreate(d, sets, hash, cache, now);
 }
 

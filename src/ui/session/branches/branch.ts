@@ -1,6 +1,5 @@
 import { withBranches } from '../../../recording/stored-branches.ts';
 import { must } from '../../../lib/assert.ts';
-import type { Micros } from '../../../sim/env.ts';
 import type { BranchId, BranchLabel, Recording, Speed } from '../../../sim/session.ts';
 import { shown } from '../boot.ts';
 import type { Page } from '../page.ts';
@@ -10,7 +9,6 @@ import { startRun, type Started } from '../start-run.ts';
 import { launchOf } from './arrive.ts';
 import type { BranchRun } from './branch-run.ts';
 import { Replay } from './replay.ts';
-import { skippedFaults } from './skipped-faults.ts';
 
 type Surroundings = Pick<Page, 'hub' | 'offer'>;
 
@@ -67,12 +65,6 @@ export class Branch {
     return this.run === undefined ? this.#stored : this.run.work.recording();
   }
 
-  /** A sentence about the faults that could not happen in this branch. Empty: there are none. */
-  get skipped(): string {
-    const { world, history } = this.run?.trace.getState().live.model ?? {};
-    return world && history ? skippedFaults(this.id, this.recording()?.inputs ?? [], history, world.now) : '';
-  }
-
   /** Takes the run that the page has opened. */
   adopt(run: Run, started: Started | undefined): void {
     this.run = run;
@@ -108,8 +100,8 @@ export class Branch {
     run.state.setState({ arriving: { done: this.ready, until: route.recording.until, now: 0, events: 0 } });
   }
 
-  /** `resumes`: the branch goes on if it ran when the page left it. */
-  show(resumes: boolean): void {
+  /** The branch goes on if it was running when the page left it. */
+  show(): void {
     this.#isShown = true;
     this.#wake();
     this.#enqueue(async () => {
@@ -120,7 +112,7 @@ export class Branch {
       const [opened, { offer }, { run }] = [await this.#started?.opened, this.#surroundings, this];
       if (!this.#isShown || opened === undefined || run === undefined) return;
       if (offer !== undefined) await opened.openGateway(offer, (gateway) => run.state.setState({ gateway }));
-      if (resumes && this.#isPaused && this.pace.running) await opened.session.resume();
+      if (this.#isPaused && this.pace.running) await opened.session.resume();
       this.#isPaused = false;
     });
   }
@@ -161,12 +153,6 @@ export class Branch {
     this.run?.state.setState({ session: undefined });
     void this.#started?.stop(false);
     this.#started = undefined;
-  }
-
-  /** Runs at full speed until a time, and pauses there. */
-  async runUntil(at: Micros): Promise<void> {
-    await this.#queue;
-    await this.run?.state.getState().session?.runUntil(at);
   }
 
   #wake(): void {

@@ -1,5 +1,4 @@
 import { createStore } from 'zustand';
-import { positionOf, type Named, type UserAction } from '../../../proof/actions.ts';
 import * as stored from '../../../recording/stored-branches.ts';
 import { parseTopology } from '../../../cluster/topology.ts';
 import { must } from '../../../lib/assert.ts';
@@ -15,7 +14,7 @@ import type { Run } from '../run.ts';
 import { unobservedUntil } from './arrive.ts';
 import { alone, Branch } from './branch.ts';
 import { emptyRun, forkRun } from './branch-run.ts';
-import { actionsIn, actionText, lastAction, titleOf, type LastAction } from './actions.ts';
+import { actionText, lastAction, type LastAction } from './actions.ts';
 import { planOf, type Wish } from './plan.ts';
 import { aimAt, Standby, type StandbyState } from './standby.ts';
 
@@ -23,7 +22,6 @@ export interface BranchesState {
   /** In the order of their ids. A change of a branch's name or run replaces the list. */
   readonly list: readonly Branch[];
   readonly shown: BranchId;
-  readonly compared?: readonly [BranchId, BranchId] | undefined;
   readonly standby: StandbyState;
   /** The action that Undo takes back. */
   readonly last?: LastAction | undefined;
@@ -72,21 +70,7 @@ export class Branches {
   async start(wish: Wish = {}, note?: string): Promise<Branch | undefined> {
     const parent = this.get(wish.from ?? this.#shown.id);
     const branch = parent && this.#fork(parent, wish, { note });
-    if (branch === undefined || !(await branch.ready)) return undefined;
-    if (wish.compare === true && parent !== undefined && branch === this.#shown) this.compare(parent.id, branch.id);
-    const { run, skipped } = branch;
-    if (wish.without !== undefined && run !== undefined && skipped !== '') tell(run, skipped, true);
-    return branch;
-  }
-
-  /** Runs the shown branch again without an action. Then it compares the two. */
-  async without(which: UserAction | Named): Promise<Branch | undefined> {
-    const actions = actionsIn(this.#run);
-    const action = 'inputs' in which ? which : actions[positionOf(which, actions) ?? -1];
-    if (action === undefined) return void tell(this.#run, "That action isn't part of this run.", true);
-    const text = titleOf(action);
-    const wish = { without: action.inputs, name: `without: ${text}`, compare: true };
-    return this.start(wish, `Running it again without: ${text}`);
+    return (await branch?.ready) ? branch : undefined;
   }
 
   /** Shows a paused branch that ends just before the last action. */
@@ -120,9 +104,8 @@ export class Branches {
 
   show(id: BranchId): void {
     const branch = this.get(id);
-    if (branch === undefined || branch === this.#shown || this.#isBlocked()) return;
+    if (branch === undefined || branch === this.#shown || this.isBlocked()) return;
     this.#give(branch);
-    if (this.state.getState().compared?.includes(id) === false) this.closeCompare();
     this.#display(branch);
   }
 
@@ -135,20 +118,6 @@ export class Branches {
     this.#give(branch);
     if (branch.run !== undefined) branch.run.work.setUpUntil = this.#run.work.setUpUntil;
     this.#display(branch);
-  }
-
-  /** Both branches pause, and the page shows the second. */
-  compare(a: BranchId, b: BranchId): void {
-    const [first, second] = [this.get(a), this.get(b)];
-    if (first === undefined || second === undefined || a === b || this.#isBlocked()) return;
-    this.#give(first);
-    this.#update({ compared: [a, b], note: undefined });
-    this.show(b);
-    if (!second.isPinned) void this.#run.state.getState().session?.pause();
-  }
-
-  closeCompare(): void {
-    this.state.setState({ compared: undefined });
   }
 
   rename(id: BranchId, name: string): void {
@@ -169,7 +138,6 @@ export class Branches {
     const others = this.state.getState().list.filter((one) => one !== branch);
     const next = others.find((one) => one.id === branch?.from?.branch) ?? others[0];
     if (branch === undefined || next === undefined || branch.isPinned) return;
-    if (this.state.getState().compared?.includes(id) === true) this.closeCompare();
     if (branch === this.#shown) this.show(next.id);
     if (branch === this.#shown) return;
     if (this.#before?.id === id) this.#before = undefined;
@@ -189,7 +157,8 @@ export class Branches {
     this.state.setState(({ list }) => ({ list: [...list], ...change }));
   }
 
-  #isBlocked(): boolean {
+  /** Tells the user why. */
+  isBlocked(): boolean {
     const { replaying, hangs = false } = this.#run.state.getState();
     if (replaying || hangs) tell(this.#run, hangs ? HANGS : REPLAYING, true);
     return replaying || hangs;
@@ -205,7 +174,7 @@ export class Branches {
     const list = branches.map((one) => new Branch(one, this.#page, one.id === shown ? undefined : one.recording));
     list.find(({ id }) => id === shown)?.adopt(run, started);
     this.#before = undefined;
-    this.state.setState({ list, shown, compared: undefined, note: undefined });
+    this.state.setState({ list, shown, note: undefined });
     this.#follow(run);
   }
 
@@ -217,7 +186,7 @@ export class Branches {
 
   #fork(parent: Branch, wish: Wish, { note, replaces = false }: Details): Branch | undefined {
     const recording = parent.recording();
-    if (recording === undefined || this.#isBlocked()) return undefined;
+    if (recording === undefined || this.isBlocked()) return undefined;
     const id = replaces ? parent.id : this.#freeId();
     if (id === undefined) {
       this.#run.view.getState().set({ dialog: 'branches' });
@@ -235,10 +204,9 @@ export class Branches {
     // Later inputs name objects, so they need the parent's later choices. The standby lacks those.
     branch.launch(
       made,
-      wish.without === undefined ? this.#standby.take(own.inputs, unobservedUntil(made.route)) : undefined,
+      wish.recording === undefined ? this.#standby.take(own.inputs, unobservedUntil(made.route)) : undefined,
     );
     const before = replaces ? { id: from.branch } : { id: this.#shown.id, moment };
-    this.closeCompare();
     this.#display(branch, note);
     this.#before = before;
     void branch.ready.then(() => this.#before === before && (this.#before = undefined));
@@ -256,7 +224,7 @@ export class Branches {
   #display(branch: Branch, note?: string): void {
     const [left, replaced] = [this.#shown, this.get(branch.id)];
     const run = must(branch.run);
-    const { list, compared } = this.state.getState();
+    const { list } = this.state.getState();
     run.view.getState().set({
       follow: undefined,
       isTouring: false,
@@ -274,13 +242,13 @@ export class Branches {
     this.#successors.delete(run);
     const others = list.filter((one) => one !== replaced);
     this.state.setState({ list: [...others, branch].sort((a, b) => (a.id < b.id ? -1 : 1)), shown: branch.id, note });
-    branch.show(compared === undefined);
+    branch.show();
     this.#follow(run);
     this.#page.state.setState(({ switched }) => ({ run, switched: switched + 1 }));
     if (replaced !== branch) replaced?.stop();
     if (left.id === branch.id) return;
     left.hide();
-    for (const other of others) if (other !== left && compared?.includes(other.id) !== true) other.sleep();
+    for (const other of others) if (other !== left) other.sleep();
     clearTimeout(this.#sleepTimer);
     this.#sleepTimer = window.setTimeout(() => left.sleep(), SLEEP_TIMEOUT);
   }

@@ -1,3 +1,4 @@
+import { spanOf } from '../../../observe/selectors/measures.ts';
 import { inputsWithout } from '../../../proof/actions.ts';
 import { withNeededFormat } from '../../../recording/format.ts';
 import type { Micros } from '../../../sim/env.ts';
@@ -18,8 +19,8 @@ export interface Wish {
   readonly name?: string;
   /** The branch goes on when it has arrived. */
   readonly running?: boolean;
-  /** Opens the comparison with the parent when the branch has arrived. */
-  readonly compare?: boolean;
+  /** The whole branch, which has already run in a comparison. */
+  readonly recording?: Recording;
 }
 
 export interface Plan {
@@ -29,7 +30,8 @@ export interface Plan {
 
 /** The inputs of a new branch. `shown`: the moment of the parent that the page shows. */
 export function planOf(parent: Recording, wish: Wish, shown: Micros): Plan {
-  const { without, inputs: added = [] } = wish;
+  const { without, inputs: added = [], recording } = wish;
+  if (recording !== undefined) return { at: spanOf(parent, recording).from, recording };
   const changes = [...(without ?? []).flatMap((i) => parent.inputs[i] ?? []), ...added].map(({ at }) => at);
   const at = Math.max(0, Math.min(parent.until, wish.at ?? (changes.length > 0 ? Infinity : shown), ...changes));
   const kept =
