@@ -2,7 +2,7 @@
 import { EVERY_WRITE, type FieldEdit } from '../../api/field-edit.ts';
 import { startsWithPath, stepsIn, valueAt, type Path } from '../../lib/field-path.ts';
 import { deepEqual, isObject, type Json } from '../../lib/json.ts';
-import { isSame } from '../../observe/selectors/measures.ts';
+import { isSame } from '../../observe/selectors/shared-inputs.ts';
 import { list, type Objects } from '../../observe/store/stored.ts';
 import { messageOf } from '../../proof/actions.ts';
 import { editsInput } from '../../proof/fields/tested-change.ts';

@@ -3,7 +3,8 @@ import { SECOND } from '../../sim/env.ts';
 import type { Input } from '../../sim/session.ts';
 import type { TraceNote } from '../../sim/trace.ts';
 import { createModel, foldEvent, type Model } from '../../ui/stores/trace-store.ts';
-import { firstNoticed, measure, spanOf } from './measures.ts';
+import { firstNoticed, measure } from './measures.ts';
+import { spanOf } from './shared-inputs.ts';
 
 const SPAN = { from: 10 * SECOND, until: 100 * SECOND };
 const NONE = { running: 0, pending: 0, unready: 0, pull: 0, crash: 0, terminating: 0, unknown: 0, done: 0 };

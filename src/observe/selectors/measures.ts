@@ -1,6 +1,5 @@
 // The figures by which two branches are compared. All of them cover the same span of time.
 import { SECOND, type Micros } from '../../sim/env.ts';
-import type { Input } from '../../sim/session.ts';
 import { countOfVisit, WRITE_BUCKET, type History, type VisitCount } from '../model/history.ts';
 import { RECOVERY } from '../notices/visits-fail.ts';
 import type { PhaseLane, PhaseSample } from '../model/phase-lane.ts';
@@ -33,25 +32,6 @@ export interface Measures {
   readonly wellAfter: Micros | undefined;
   readonly refusedWrites: number;
 }
-
-interface Line {
-  readonly inputs: readonly Input[];
-  readonly until: Micros;
-}
-
-/** From the first input that two branches do not share, to the end of the shorter branch. */
-export function spanOf(a: Line, b: Line): Span {
-  const until = Math.min(a.until, b.until);
-  let i = 0;
-  while (i < a.inputs.length && isSame(a.inputs[i], b.inputs[i])) i++;
-  return { from: Math.min(until, a.inputs[i]?.at ?? until, b.inputs[i]?.at ?? until), until };
-}
-
-export function isSame(a: Input | undefined, b: Input | undefined): boolean {
-  return a === b || (a !== undefined && a.at === b?.at && contentOf(a) === contentOf(b));
-}
-
-const contentOf = (input: Input): string => JSON.stringify(input, Object.keys(input).sort());
 
 export function measure({ history, phases, series }: Recorded, span: Span): Measures {
   const visits = visitsIn(history, span);

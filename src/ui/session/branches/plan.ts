@@ -1,4 +1,4 @@
-import { spanOf } from '../../../observe/selectors/measures.ts';
+import { spanOf } from '../../../observe/selectors/shared-inputs.ts';
 import { inputsWithout } from '../../../proof/actions.ts';
 import { withNeededFormat } from '../../../recording/format.ts';
 import type { Micros } from '../../../sim/env.ts';

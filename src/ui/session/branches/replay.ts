@@ -1,6 +1,6 @@
 import type { Micros } from '../../../sim/env.ts';
 import type { Input, Recording } from '../../../sim/session.ts';
-import { isSame } from '../../../observe/selectors/measures.ts';
+import { isSame } from '../../../observe/selectors/shared-inputs.ts';
 import type { HubRun, HubWorker, Listener, OpenOptions } from '../hub.ts';
 import type { Mark } from '../work.ts';
 
