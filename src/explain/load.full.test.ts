@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { Internet } from '../api/visitors.ts';
 import { DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { SECOND } from '../sim/env.ts';
+import { summarizeLatency } from './causes/harm-summary.ts';
 import { podSpec, Watched, workload } from './headline/watched.testing.ts';
-import { explainWords, type Explanation } from './questions/index.ts';
+import { explain, explainWords, type Explanation } from './questions/index.ts';
 
 const url = 'http://10.0.0.21:30080/';
 const RUSH = `visit ${url} every 50ms`;
@@ -70,6 +71,16 @@ test('a new limit is the cause if the rate has not changed', async () => {
   await run.type(`visit ${url} every 3s`, limit, 'kubectl label deployment shop a=b');
   expect((await run.until(/^shop is throttled: its Pod is at its CPU limit/)).origin?.command).toBe(limit);
   expect(largestParts(run)).toEqual(['Throttling']);
+});
+
+test('a throttled request has its times explained even if it was fast enough to count as served', async () => {
+  const run = await shop(LIMITED);
+  const facts = { ...run.model, epoch: DEFAULT_EPOCH };
+  const summary = summarizeLatency(facts, run.cluster.now - SECOND);
+  expect(summary?.text).toMatch(/^The request at p95 spent \d\d% of its time throttled by the CPU limit\.$/);
+  const answer = explain(facts, { kind: 'request', id: summary?.visit.cause ?? '' }, 'slow');
+  expect(answer).toMatchObject({ bad: false, says: 'shop is throttled: its Pod is at its CPU limit.' });
+  expect(answer?.times?.[0]?.rows.map(({ name }) => name)).toContain('Throttling');
 });
 
 test('a noisy neighbour has a name', async () => {

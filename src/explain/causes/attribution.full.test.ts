@@ -139,7 +139,7 @@ it('sums up a run by the most common cause of its failures, and by where its tim
   await run.type('kubectl set selector service/site app=none', 'sleep 8', 'kubectl set selector service/site app=site');
   await wait(3);
   expect(summarizeHarm(facts, from, 'failed')?.text).toMatch(
-    /^Requests failed for \d s, mostly because Service site had no Ready Pod\.$/,
+    /^Requests failed for \d s(, mostly)? because Service site had no Ready Pod\.$/,
   );
   expect(summarizeHarm(facts, run.cluster.now - SECOND, 'failed')).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import type { Target } from '../../observe/model/target.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import type { Apps } from '../apps/apps.ts';
 import { tint, useChoose } from '../apps/choose.ts';
-import type { AppPod } from '../apps/model.ts';
+import { podsOfRow, type AppPod } from '../apps/model.ts';
 import marks from '../apps/pods.module.css';
 import { marksOnPods } from '../selectors/fault-marks.ts';
 import { shownLoad } from '../selectors/pod-load.ts';
@@ -22,10 +22,11 @@ const MAX_LABEL = 8;
 export function labelsOf({ rows, objects }: Apps, byName: boolean): Map<string, string> | undefined {
   const tagOf = (image = ''): string => /:([^:/@]+)(?:@|$)/.exec(image)?.[1] ?? '';
   const tags = new Map(objects('pods').map(({ uid, object }) => [uid, tagOf(object.spec?.containers[0]?.image)]));
-  const labels = rows.flatMap(({ name, key, lines }) =>
-    lines.flatMap(({ pods }) =>
-      pods.map((pod) => [pod.uid, (!byName && tags.get(pod.uid)) || (key === undefined ? pod.name : name)] as const),
-    ),
+  const labels = rows.flatMap((row) =>
+    podsOfRow(row).map(({ uid, name }) => {
+      const workload = row.key === undefined ? name : row.name;
+      return [uid, byName ? workload : tags.get(uid) || 'Pod'] as const;
+    }),
   );
   return labels.every(([, label]) => label.length <= MAX_LABEL) ? new Map(labels) : undefined;
 }
@@ -111,7 +112,7 @@ function victimIn(run: Run, aimed: Target | undefined): string | undefined {
 
 /** `2 Pods starting, 1 Pod Terminating` */
 export function statesText(pods: readonly AppPod[]): string {
-  const byWord = groupBy(pods, ({ word }) => word);
+  const byWord = groupBy(pods, ({ word, node }) => (node === '' && word !== 'Pending' ? `Pending: ${word}` : word));
   byWord.delete('');
   return [...byWord].map(([word, { length }]) => `${counted(length, 'Pod')} ${word}`).join(', ');
 }

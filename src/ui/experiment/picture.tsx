@@ -107,9 +107,9 @@ function Machines({ apps, showsControlPlane, reading }: ViewProps): ReactNode {
         {waiting.length > 0 && (
           <>
             <Part target={objectAt(WAITING_PODS)} data-target={undefined} className={css.bad}>
-              {waiting.length} Pending
+              {statesText(waiting)}
             </Part>
-            <Pods pods={waiting} labels={undefined} room={6} />
+            {waiting.length <= MAX_LEGEND && <Pods pods={waiting} labels={undefined} room={MAX_LEGEND} />}
           </>
         )}
       </div>
@@ -162,12 +162,12 @@ function Workloads({ apps }: ViewProps): ReactNode {
       <div key={row.id} className={css.workload} data-compact={!isRoomy || undefined}>
         <Part target={objectAt(row.key)}>
           <b translate="no">{row.namespace === 'default' ? row.name : `${row.namespace}/${row.name}`}</b>{' '}
-          <span className={row.bad ? css.bad : undefined}>{readyText(row)}</span>
+          <span className={row.wanted && readyIn(row) === 0 ? css.bad : undefined}>{readyText(row)}</span>
         </Part>
         <Pods
           pods={pods}
           labels={pods.length <= MAX_LABELLED_PODS ? labels : undefined}
-          room={isRoomy ? 32 : 8}
+          room={isRoomy ? 32 : 6}
           showsLoad={isRoomy}
         />
         <Troubles pods={pods} apps={apps} />
@@ -176,10 +176,10 @@ function Workloads({ apps }: ViewProps): ReactNode {
   });
 }
 
-function readyText(row: Row): string {
-  if (row.wanted === undefined) return row.state;
-  return `${podsOfRow(row).filter(({ shape }) => shape === 'running').length} of ${row.wanted} Ready`;
-}
+const readyIn = (row: Row): number => podsOfRow(row).filter(({ shape }) => shape === 'running').length;
+
+const readyText = (row: Row): string =>
+  row.wanted === undefined ? row.state : `${readyIn(row)} of ${row.wanted} Ready`;
 
 /** The states of a workload's Pods, their restarts, and the load of the busiest one. */
 function Troubles({ pods, apps }: { readonly pods: readonly AppPod[]; readonly apps: Apps }): ReactNode {

@@ -50,13 +50,14 @@ export function sentenceOf(moment: Moment, { score, from, measures, isFinal }: S
   if (timing) return { ...timing, question: 'slow' };
   const failure = aboutRequest(summarizeHarm(moment, from, 'failed') ?? summarizeHarm(moment, from, 'rejected'));
   if (failure !== undefined) return failure;
-  if (visits === 0 || failedVisits > 0)
-    return isQuiet ? { text: 'The cluster is running normally.', subject } : present;
+  if (visits === 0 || failedVisits > 0) return isQuiet ? { text: 'All is well.', subject } : present;
   if (slowVisits > 0) {
     const slowness = aboutRequest(summarizeHarm(moment, from, 'slow'));
     if (score === 'slow' && slowness !== undefined) return slowness;
     const slow = `${thousands(slowVisits)} ${slowVisits === 1 ? 'was' : 'were'} slow`;
     return { text: `No request has failed, but ${slow}.`, subject: slowness?.subject };
   }
-  return { text: bad ? `${headline.says} No visitor's request has failed.` : 'No request has failed.', subject };
+  const isAboutApi = score === 'leaderless' || score === 'rejected-writes';
+  const none = isAboutApi ? "No visitor's request has failed." : 'No request has failed.';
+  return { text: bad ? `${headline.says} ${none}` : none, subject };
 }

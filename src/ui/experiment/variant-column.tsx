@@ -95,6 +95,9 @@ export function VariantColumn(props: Props): ReactNode {
   );
 }
 
+/** A longer one gets a smaller font, so that it still fits into three lines. */
+const LONG_SENTENCE = 95;
+
 type SentenceProps = Pick<Props, 'index' | 'isFinal'> & Pick<Column, 'refusal'> & { readonly reading: Reading };
 
 function Sentence({ index, reading, isFinal, refusal }: SentenceProps): ReactNode {
@@ -116,8 +119,10 @@ function Sentence({ index, reading, isFinal, refusal }: SentenceProps): ReactNod
   return (
     <div className={css.sentence}>
       <p>
-        <span data-says>{sentence?.text}</span>
-        {refusal !== undefined && <small title={refusal}>Failed here: {shownNames(refusal)}</small>}
+        <span data-says data-long={(sentence?.text.length ?? 0) > LONG_SENTENCE || undefined}>
+          {sentence?.text}
+        </span>
+        {refusal !== undefined && <small>The last action failed here: {shownNames(refusal)}</small>}
       </p>
       <button type="button" className={css.link} onClick={why}>
         Why?
