@@ -34,7 +34,10 @@ test('faults and commands reach all clusters, and a column goes on alone', async
   });
 
   await test.step('a power cut happens at the same time in all of them', async () => {
-    await dropFault(cluster, 'power-off', column('A').locator('[data-target="machine:worker-2"]'), { x: 0.1, y: 0.9 });
+    await dropFault(cluster, 'power-off', column('A').locator('button[data-target="machine:worker-2"]'), {
+      x: 0.1,
+      y: 0.9,
+    });
     await expect(page.locator('[data-target="machine:worker-2"][data-off]')).toHaveCount(3);
     await button('Pause').click();
     await button('Run').waitFor();
