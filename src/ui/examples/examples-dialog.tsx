@@ -4,7 +4,7 @@ import { closeDialog, Modal } from '../widgets/modal.tsx';
 import parts from '../widgets/parts.module.css';
 import { TabList } from '../widgets/tab-list.tsx';
 import { EXAMPLES, type Example } from './examples.ts';
-import { EXPERIMENTS, goToExperiment } from './experiments.ts';
+import { EXPERIMENTS } from './experiments.ts';
 import { openExample } from './open-example.ts';
 import { optionsOf } from '../session/options.ts';
 import { usePage, useRun } from '../session/use-run.ts';
@@ -31,7 +31,11 @@ export function ExamplesDialog(): ReactNode {
   };
   const compare = (name: string): void => {
     closeDialog(run);
-    goToExperiment(name);
+    void import('../experiment/open-experiment.ts').then(({ closeExperiment }) => {
+      // An open experiment gives up its address, so choosing the same one starts it again.
+      closeExperiment();
+      location.assign(`#experiment=${name}`);
+    });
   };
   const drill = (): void => {
     closeDialog(run);

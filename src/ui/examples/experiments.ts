@@ -21,10 +21,3 @@ export const EXPERIMENTS: readonly ExperimentEntry[] = Object.entries(TEXTS)
     const header = parseHeader(HEADERS[path] ?? '');
     return header === undefined ? [] : [{ ...header, name: lessonName(path), load }];
   });
-
-/** Opens an experiment through its address, so that the browser's Back button leaves it. One that is already open starts again. */
-export function goToExperiment(name: string): void {
-  const hash = `#experiment=${name}`;
-  if (location.hash === hash) dispatchEvent(new HashChangeEvent('hashchange', { oldURL: location.href }));
-  else location.hash = hash;
-}

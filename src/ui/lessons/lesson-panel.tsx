@@ -6,7 +6,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import type { Page } from '../session/page.ts';
 import { usePage, useRun, useView } from '../session/use-run.ts';
 import { useGuide } from '../stores/guide.ts';
-import { EXPERIMENTS, goToExperiment } from '../examples/experiments.ts';
+import { EXPERIMENTS } from '../examples/experiments.ts';
 import { KeyTerms } from '../glossary/definitions.tsx';
 import { entryAfter } from './catalogue.ts';
 import { isLabPreview } from './lab-preview.ts';
@@ -192,7 +192,7 @@ function End({ player, learned }: Props & { readonly learned: string }): ReactNo
       )}
       {experiment !== undefined && (
         <p>
-          <button type="button" className={css.link} onClick={() => goToExperiment(experiment.name)}>
+          <button type="button" className={css.link} onClick={() => location.assign(`#experiment=${experiment.name}`)}>
             Experiment: {experiment.title}
           </button>
         </p>
