@@ -3,6 +3,8 @@
 
 /** index.html imports these one after the other, and each must run before the next one's code loads. So they count as entries. */
 const STAGE = /\/src\/ui\/(?:single-file\/prepare\.ts|frame\/start\.tsx)$/;
+/** The main page loads these right after its first picture. */
+const AFTER_PICTURE = /\/src\/ui\/(?:frame\/keeping|headline\/headline-bar)\.tsx$/;
 const CLUSTER_WORKER = /\/workers\/(?!offline)[^/]+\.ts$/;
 /** These entries use almost nothing of the simulation, so they must not depend on the common chunk. */
 const LIGHT = /\/(?:index|class|embed)\.html$|\/(?:editor|yaml)-worker\.ts$/;
@@ -67,7 +69,21 @@ function chunkNames(modules) {
     const isHelper = HELPER.test(id) && importedIds.length === 0 && code.length <= MAX_HELPER_BYTES;
     if (isHelper && importers.length > 1 && !light.includes(id)) names.set(id, 'common');
   }
-  return names;
+  return new Map([...afterPicture(modules, workers), ...names]);
+}
+
+/** Other features import single modules of these parts, and would otherwise split them into many files. Workers never load them. */
+function afterPicture(modules, workers) {
+  const ids = [...modules.keys()].sort();
+  const parts = ids.filter((id) => AFTER_PICTURE.test(id)).map((id) => importsOf(id, modules, false));
+  const others = [
+    ...workers.map((id) => importsOf(id, modules, true)),
+    ...ids.filter((id) => modules.get(id).isEntry).map((id) => importsOf(id, modules, false)),
+  ];
+  return ids.flatMap((id) => {
+    const users = parts.flatMap((part, index) => (part.has(id) ? index : []));
+    return users.length === 0 || others.some((other) => other.has(id)) ? [] : [[id, `page${users.join('')}`]];
+  });
 }
 
 /** The module and everything that it imports, directly or not. */
