@@ -1,6 +1,5 @@
 // Opens the experiment of an address or a file.
 import type { Page } from '../session/page.ts';
-import { goTo } from '../share/moments.ts';
 import type { Comparison } from './comparison.ts';
 import { keptPlay } from './kept-play.ts';
 import { playInAddress, playInText, type SharedPlay } from './link.ts';
@@ -27,7 +26,7 @@ export async function openSharedPlay(home: Page, shared: SharedPlay, options?: O
   const { comparison } = await openExperiment(home, play, options);
   void comparison.settled().then(() => {
     const { controls, start } = comparison.state.getState();
-    if (controls !== undefined && moment !== undefined) goTo(controls, start + moment);
+    if (moment !== undefined) controls?.playhead.lookAt(start + moment);
     if (isRevised) comparison.view.getState().set({ toast: { text: REVISED, bad: true } });
   });
   return comparison;

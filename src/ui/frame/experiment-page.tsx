@@ -1,6 +1,5 @@
 // An experiment with the page's bar, keys, terminal and dialogs.
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
-import { singleFile } from '../base/single-file.ts';
 import { useTheme } from '../base/theme.ts';
 import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu } from '../commands/command-menu.tsx';
@@ -11,10 +10,8 @@ import { AllMeasuresButton } from '../experiment/all-measures.tsx';
 import { EditButton } from '../experiment/edit-button.tsx';
 import { ExperimentScreen } from '../experiment/experiment-screen.tsx';
 import { useComparisonState, useExperiment } from '../experiment/use-comparison.ts';
-import { DropZone } from '../files/drop-zone.tsx';
 import { FaultTools } from '../palette/fault-tools.tsx';
 import { PALETTE_COMMANDS } from '../palette/palette-commands.ts';
-import { keepForOffline } from '../saved-work/offline.ts';
 import { RunContext, useRun, useTrace, useView } from '../session/use-run.ts';
 import { enterTerminal } from '../session/terminal-lines.ts';
 import { promptOf, type Turn } from '../session/terminals.ts';
@@ -29,7 +26,6 @@ import { BAR_COMMANDS, THEME, themeCommand } from './bar/bar-commands.ts';
 import bar from './bar/bar.module.css';
 import { Brand } from './bar/bar.tsx';
 import { Transport } from './bar/transport.tsx';
-import { CourseDialogs } from './course-dialogs.tsx';
 import { Dialogs } from './dialogs.tsx';
 import { leaveByEscape } from './dock/leave-by-escape.ts';
 import css from './experiment-page.module.css';
@@ -38,6 +34,7 @@ import { LAYOUT_COMMANDS, TIME_COMMANDS } from './page-commands.ts';
 import { MemoryNotice } from './start.tsx';
 
 const Terminal = late(async () => (await import('../terminal/terminal.tsx')).TerminalScreen);
+const Keeping = late(async () => (await import('./keeping.tsx')).ExperimentKeeping);
 const ShareDialog = late(async () => (await import('../experiment/share-dialog.tsx')).ExperimentShareDialog);
 
 const SEARCH = opens('Search the commands', 'commands', 'Control+K');
@@ -77,7 +74,7 @@ function Frame(): ReactNode {
     [hasTerminal],
   );
   const isSharing = useView(({ dialog }) => dialog === 'share');
-  useEffect(() => void (singleFile ?? comparison.settled().then(keepForOffline)), [comparison]);
+  const isReady = useComparisonState(({ phase }) => phase === 'ready');
   useCommands(COMMANDS);
   useCommands(SETTINGS);
   useShortcuts();
@@ -98,11 +95,10 @@ function Frame(): ReactNode {
         />
       </Boundary>
       {hasTerminal && <TerminalPane takesFocus={isOpened === true} />}
-      <DropZone take={undefined} />
       <Toast />
       <Dialogs />
       <Boundary part="This dialog">
-        <CourseDialogs />
+        <Keeping isReady={isReady} />
         {isSharing && <ShareDialog />}
       </Boundary>
       <Narrator />

@@ -95,6 +95,17 @@ export function Keeping(): ReactNode {
   );
 }
 
+/** The parts that an experiment needs too. Importing them one by one would split this chunk, and add requests to the opening. */
+export function ExperimentKeeping({ isReady }: { readonly isReady: boolean }): ReactNode {
+  useEffect(() => void (isReady && (singleFile ?? keepForOffline())), [isReady]);
+  return (
+    <>
+      <DropZone take={undefined} />
+      <CourseDialogs />
+    </>
+  );
+}
+
 function ContinueCard(): ReactNode {
   const page = usePage();
   const run = useRun();
