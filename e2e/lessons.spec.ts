@@ -92,7 +92,7 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress @qui
   await lesson.skipToResult();
   await lesson.press('Next');
   await expect(panel).toContainText('report its own failure.');
-  await expect(panel.getByRole('button', { name: 'Experiment: How long does one dead machine hurt?' })).toBeVisible();
+  await expect(panel.getByRole('button', { name: 'Experiment: Do three replicas survive a zone' })).toBeVisible();
   await picture(page, 'end');
 
   await lesson.press('All lessons');
