@@ -255,7 +255,7 @@ test('an autosave and a file keep all branches @sweep', async () => {
   await button('Branch A').click();
   await expect(row('B').getByRole('textbox')).toHaveValue('my <b>calm</b> day');
   await row('B').getByRole('button', { name: 'Compare with A' }).click();
-  await expect(column('A: Branch A')).toContainText(/\$ \d:\d\d power-off worker-2/);
+  await expect(column('A: Branch A')).toContainText(/power-off worker-2\s+# at \d:\d\d/);
   await expectOnlyAFailed();
   await page.keyboard.press('Escape');
   await column('B: Branch B').getByRole('button', { name: 'Open this cluster' }).click();

@@ -93,7 +93,7 @@ export async function openExperiment(home: Page, play: Play, options: OpeningOpt
   return open;
 }
 
-function continueAlone(home: Page, recording: Recording): void {
+export function continueAlone(home: Page, recording: Recording): void {
   const note = 'This cluster now runs on its own.';
   void home.open(optionsOfRecording(recording, home.hasGateway), { files: new Map(), drafts: new Map(), note });
 }

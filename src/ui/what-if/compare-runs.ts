@@ -14,7 +14,7 @@ import { editsInput, type FieldChange } from '../../proof/fields/tested-change.t
 import { BRANCH_IDS } from '../../recording/stored-branches.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { BranchId, Recording } from '../../sim/session.ts';
-import { newPlay, openExperiment } from '../experiment/open-experiment.ts';
+import { continueAlone, newPlay, openExperiment } from '../experiment/open-experiment.ts';
 import { actionsIn, actionText, titleOf } from '../session/branches/actions.ts';
 import { alone, type Branch } from '../session/branches/branch.ts';
 import { branchesOf } from '../session/branches/branches.ts';
@@ -39,7 +39,12 @@ export function sideOf(page: Page, run: Run): BranchSide | undefined {
   const recording = branch?.recording();
   if (branch === undefined) tell(must(page.state.getState().run), 'That branch was deleted.', true);
   if (branch === undefined || recording === undefined || branches.isBlocked()) return undefined;
-  return { name: 'As it is', lines: [], recording: alone(recording), branch };
+  return {
+    name: 'As it is',
+    lines: [{ kind: 'note', text: 'Nothing is changed.' }],
+    recording: alone(recording),
+    branch,
+  };
 }
 
 export async function compareWithout(page: Page, run: Run, which: UserAction | Named): Promise<void> {
@@ -86,7 +91,7 @@ export async function compareBranches(page: Page, ids: readonly [BranchId, Branc
   const [first, second] = [a?.recording(), b?.recording()];
   if (!a || !b || !first || !second || branches.isBlocked()) return;
   const side = (branch: Branch, recording: Recording, other: Recording): BranchSide => ({
-    name: `Branch ${branch.id}${branch.name && `: ${branch.name}`}`,
+    name: `Branch ${branch.id}${branch.name && ` (${branch.name})`}`,
     lines: ownLines(recording, other),
     recording: alone(recording),
     branch,
@@ -104,7 +109,7 @@ function ownLines({ inputs }: Recording, other: Recording): DifferenceLine[] {
     const text = actionText(input);
     // A typed fault is also an input of its own.
     const isShown = text !== undefined && !text.startsWith('fault ');
-    return isShown ? [{ kind: 'command', text: `${duration(input.at)} ${text}` }] : [];
+    return isShown ? [{ kind: 'command', text: `${text}  # at ${duration(input.at)}` }] : [];
   });
   if (lines.length === 0) return [{ kind: 'note', text: 'No actions of its own.' }];
   if (lines.length <= MAX_LINES) return lines;
@@ -124,12 +129,14 @@ export async function openSides(
     ({ branch: { run }, recording }) => run && { run, at: spanOf(run.work.recording() ?? recording, recording).from },
   );
   const { running } = shown.trace.getState().live.status;
+  const end = Math.max(...sides.map(({ recording }) => recording.until));
   const address = location.href;
   const continueWith = (recording: Recording, index: number): void => {
     history.replaceState(null, '', address);
     const { branch, title, recording: opened } = must(sides[index]);
     const isUnchanged = title === undefined && recording.inputs.length === opened.inputs.length;
-    if (isUnchanged && recording.until <= opened.until) return branches.show(branch.id);
+    if (isUnchanged && recording.until <= end) return branches.show(branch.id);
+    if (branches.state.getState().list.length >= BRANCH_IDS.length) return continueAlone(page, recording);
     // The selected Pod may not exist there.
     shown.view.getState().select(undefined);
     const { story: _story, ...rest } = recording;
@@ -144,8 +151,7 @@ export async function openSides(
     from,
     sides: sides.map(({ name, lines, recording }) => ({ name, lines, recording })),
   } as const;
-  const hasRoom = branches.state.getState().list.length < BRANCH_IDS.length;
-  await openExperiment(page, newPlay(source), { origins, ...(hasRoom && { continueWith }) });
+  await openExperiment(page, newPlay(source), { origins, continueWith });
 }
 
 function scoreFor({ trace }: Run, from: Micros): Score {

@@ -107,11 +107,8 @@ function tolerations(manifest: Json): Setting {
   const own = all.find(({ key }) => key === UNREACHABLE) ?? { tolerationSeconds: 300 };
   const toleration = { key: UNREACHABLE, operator: 'Exists', effect: 'NoExecute' };
   return {
-    name: 'Unreachable node',
-    now:
-      own['tolerationSeconds'] === undefined
-        ? 'always tolerated'
-        : `tolerated for ${String(own['tolerationSeconds'])} s`,
+    name: 'Unreachable toleration',
+    now: own['tolerationSeconds'] === undefined ? 'unlimited' : `${String(own['tolerationSeconds'])} s`,
     presets: [0, 20, 60].map((tolerationSeconds) =>
       preset(`a toleration of ${tolerationSeconds} s`, path, [...others, { ...toleration, tolerationSeconds }]),
     ),

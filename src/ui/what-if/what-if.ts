@@ -39,7 +39,7 @@ export async function openWhatIf(
   const [old, added] = [lines.filter(({ kind }) => kind === 'removed'), lines.filter(({ kind }) => kind === 'added')];
   const isOnlyAdding = changedPaths(...versions).every((path) => valueAt(versions[1], path) !== undefined);
   await openSides(page, `What if ${workload.name} had ${change}?`, startOfTest(run), [
-    { ...own, lines: old.map(({ text }) => ({ kind: 'note', text })) },
+    { ...own, lines: old.length === 0 ? own.lines : old.map(({ text }) => ({ kind: 'note', text })) },
     { ...own, name: `With ${change}`, lines: isOnlyAdding ? added : lines, recording, title: `with: ${change}` },
   ]);
 }
