@@ -57,7 +57,6 @@ test('Why? finds the line, opens it in the editor, and tries the change in a bra
   await expect(changed(page)).toContainText('- nodeName: worker-1');
   await changed(page).getByRole('button', { name: 'Open this cluster' }).click();
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
-  await page.getByRole('tab', { name: 'Terminal 1' }).click();
   await expect(cluster.terminal).toContainText('Kubarium leaves out spec.nodeName of pods/notes in this branch.');
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"recording":{"format":"kubarium/3"')]);
   await page.getByRole('button', { name: 'Share' }).click();

@@ -78,6 +78,9 @@ export async function compareTested(
       ? [{ kind: 'removed', text: `${object.kind} ${object.name}` }]
       : linesOfField(edit.path, before, edit.value),
   );
+  // If the changed cluster goes on as a branch, its terminal shows where the change was made.
+  const { session, set } = run.view.getState();
+  set({ left: { kind: 'terminal', session } });
   const text = changes.map(changeText).join(', ');
   await openSides(page, `What happens with ${text}?`, Math.min(...changes.map(({ at }) => at)), [
     own,
@@ -141,7 +144,10 @@ export async function openSides(
     shown.view.getState().select(undefined);
     const { story: _story, ...rest } = recording;
     const wish = { from: branch.id, recording: rest, running, ...(title !== undefined && { name: title }) };
-    void branches.start(wish, `This cluster goes on in a new branch. ${branch.id} is unchanged.`);
+    void branches.start(
+      wish,
+      `This is a new branch${title === undefined ? '' : ` ${title}`}. ${branch.id} is unchanged.`,
+    );
   };
   const source = {
     kind: 'runs',
