@@ -64,7 +64,8 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
         {hasActions && <Prediction isOpen={canPredict} text={prediction} />}
         <div className={css.buttons}>
           {buttons}
-          <SeedsButton />
+          {/* Its results would give a poll away. */}
+          {!comparison.options.isReadOnly && <SeedsButton />}
         </div>
       </div>
       <div ref={pane} className={css.columns} data-crowded={isCrowded(experiment, columns) || undefined}>

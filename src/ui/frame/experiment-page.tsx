@@ -108,7 +108,7 @@ function Frame(): ReactNode {
 
 function Bar({ terminal, hasTerminal }: { readonly terminal: Command; readonly hasTerminal: boolean }): ReactNode {
   const { comparison, leave } = useExperiment();
-  const isNarrow = useMediaQuery('(width < 64rem)');
+  const isNarrow = useMediaQuery('(width < 76rem)');
   const theme = themeCommand(useTheme());
   const canUndo = useComparisonState(({ moves }) => moves.length > 0) && !comparison.options.isReadOnly;
   const commands = useMemo(
