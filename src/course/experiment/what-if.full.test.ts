@@ -9,6 +9,7 @@ import { podsOf, type PodView } from '../../observe/model/pods.ts';
 import { readAs } from '../../observe/store/stored.ts';
 import { StoryWriter } from '../../observe/story/writer.ts';
 import { actionsOf } from '../../proof/actions.ts';
+import { BUILD } from '../../sim/build.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
@@ -69,7 +70,7 @@ beforeAll(async () => {
     epoch: EPOCH,
     topology: topologyJson(parseTopology(topology)),
   } as const;
-  recording = { ...head, inputs, choices: choices.all(), until: cluster.now, hash: '' };
+  recording = { ...head, build: BUILD, inputs, choices: choices.all(), until: cluster.now, hash: '' };
 }, 60_000);
 
 function whatIf(base: Recording, ...values: readonly (readonly [Path, Json])[]): Source {
