@@ -136,7 +136,9 @@ it('sums up a run by the most common cause of its failures, and by where its tim
   expect(summarizeHarm(facts, from, 'failed')).toBeUndefined();
   expect(summarizeLatency(facts, from)?.text).toMatch(/^The request at p95 spent \d+% of its time in the network\.$/);
   await fault('heal all', 1);
-  await run.type('kubectl set selector service/site app=none', 'sleep 8', 'kubectl set selector service/site app=site');
+  await run.type('kubectl set selector service/site app=none', 'sleep 8');
+  expect(summarizeHarm(facts, from, 'failed')?.text).toMatch(/^Requests have been failing for \d s/);
+  await run.type('kubectl set selector service/site app=site');
   await wait(3);
   expect(summarizeHarm(facts, from, 'failed')?.text).toMatch(
     /^Requests failed for \d s(, mostly)? because Service site had no Ready Pod\.$/,

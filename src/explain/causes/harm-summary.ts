@@ -29,6 +29,9 @@ const MAX_TRACED = 16;
 const MAX_PAUSE = 10 * SECOND;
 const NEARLY_ALL = 0.9;
 const VERBS = { failed: 'failed', rejected: 'were rejected', slow: 'were slow' };
+const ONGOING_VERBS = { failed: 'have been failing', rejected: 'have been rejected', slow: 'have been slow' };
+/** The trouble goes on if so many of the latest requests all had it. */
+const LATEST = 3;
 
 /** The most common cause of the requests with this result since `from`. Undefined: there are none, or their records are gone. */
 export function summarizeHarm(
@@ -50,11 +53,10 @@ export function summarizeHarm(
   const { cause, visit } = most[Math.floor(most.length / 2)] ?? most[0];
   if ('sentence' in cause) return { text: cause.sentence, visit };
   const isWhole = answers.dropped === 0 || (answers.items[0]?.at ?? 0) <= from;
+  const goesOn = answers.items.slice(-LATEST).every((latest) => resultOf(latest) === result);
+  const verb = (goesOn ? ONGOING_VERBS : VERBS)[result];
   const mostly = most.length < NEARLY_ALL * traced.length ? ', mostly' : '';
-  return {
-    text: `Requests ${VERBS[result]}${isWhole ? forHowLong(harmed) : ''}${mostly} because ${cause.because}.`,
-    visit,
-  };
+  return { text: `Requests ${verb}${isWhole ? forHowLong(harmed) : ''}${mostly} because ${cause.because}.`, visit };
 }
 
 function forHowLong(visits: readonly VisitRecord[]): string {
