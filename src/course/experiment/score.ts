@@ -76,7 +76,7 @@ export const SCORE_RULES: Readonly<Record<Score, Rule>> = {
     value: ({ leaderless }) => leaderless / SECOND,
     text: seconds,
     caption: () => 'without an etcd leader',
-    none: 'kept an etcd leader throughout',
+    none: 'always had an etcd leader',
     least: 'spent the least time without an etcd leader',
   },
   'not-ready': {

@@ -70,9 +70,12 @@ export function ExamplesDialog(): ReactNode {
         <button type="button" className={appCss.button} onClick={() => run.view.getState().set({ dialog: 'lessons' })}>
           Guided lessons
         </button>
-        <button type="button" className={appCss.button} onClick={drill}>
-          Drill an application
-        </button>
+        {/* A drill opens over the ordinary page, which an experiment has replaced. */}
+        {run.peers === undefined && (
+          <button type="button" className={appCss.button} onClick={drill}>
+            Drill an application
+          </button>
+        )}
         <button type="button" className={appCss.button} onClick={() => closeDialog(run)}>
           Close
         </button>

@@ -172,6 +172,11 @@ function Foot({ verdict, more }: { readonly verdict: string | undefined; readonl
   const { phase, progress, problem, isSkipping, columns } = useComparisonState((state) => state);
   const canSkip = phase === 'ready' && problem === undefined && !comparison.options.isReadOnly;
   const all = columns.length === 2 ? 'both' : 'all three';
+  // No checker has tried these on other seeds.
+  const note =
+    comparison.experiment.lesson === undefined
+      ? 'This is one run of each, so try more seeds to rule out luck.'
+      : 'The clusters differ in nothing but the lines shown.';
   return (
     <footer className={css.foot}>
       {problem !== undefined && (
@@ -186,8 +191,7 @@ function Foot({ verdict, more }: { readonly verdict: string | undefined; readonl
       )}
       {problem === undefined && phase !== 'preparing' && (
         <p data-verdict>
-          <b>{verdict ?? `Every action happens in ${all} clusters.`}</b>{' '}
-          {more || 'The clusters differ in nothing but the lines shown.'} <SeedsSummary />
+          <b>{verdict ?? `Every action happens in ${all} clusters.`}</b> {more || note} <SeedsSummary />
         </p>
       )}
       <UnseenFaults putBacks={[]} />

@@ -30,6 +30,8 @@ export interface OpeningOptions extends ComparisonOptions {
 export const useOpenExperiment = create<OpenExperiment | undefined>()(() => undefined);
 
 let closeOpen: (() => void) | undefined;
+/** The address of the user's own run. One experiment can replace another without changing it. */
+let homeUrl = '';
 
 /** Closes the experiment, and leaves the page's run and address to the caller. */
 export const closeExperiment = (): void => closeOpen?.();
@@ -40,6 +42,7 @@ export { newPlay } from './link.ts';
 export async function openExperiment(home: Page, play: Play, options: OpeningOptions = {}): Promise<OpenExperiment> {
   const { previousUrl = location.href, continueWith = (recording: Recording) => continueAlone(home, recording) } =
     options;
+  if (!/[#&]experiment=/.test(previousUrl)) homeUrl = previousUrl;
   const hash = options.keepsAddress ? location.hash : `#${shortFragment(play)}`;
   // The clusters boot while the screen's code loads.
   const comparison = new Comparison(must(home.hub), play, options);
@@ -70,7 +73,7 @@ export async function openExperiment(home: Page, play: Play, options: OpeningOpt
       close();
       resumeRun();
       const { run } = home.state.getState();
-      history.replaceState(null, '', run && !/[#&]experiment=/.test(previousUrl) ? previousUrl : '#seed=1');
+      history.replaceState(null, '', (run && homeUrl) || '#seed=1');
       if (run === undefined) void home.open(optionsOf(1, {}, home.hasGateway));
     },
     openCluster(index) {
