@@ -113,3 +113,14 @@ test('WebKit plays a step of a lesson, and its editor checks and applies a manif
   const countKept = async () => (await (await caches.open((await caches.keys())[0] ?? '')).keys()).length;
   expect(await webkit.evaluate(countKept)).toBeLessThan(300);
 });
+
+test('WebKit plays an experiment @sweep', async ({ webkit, baseURL }) => {
+  await webkit.goto(new URL('icon.svg', baseURL));
+  await webkit.evaluate(() => localStorage.setItem('kubarium.offline', 'false'));
+  await webkit.goto(new URL('#experiment=rollout', baseURL));
+  await expect.poll(textOf(webkit, 'main[aria-busy="false"] h2'), SLOWLY).toContain('rollout');
+  await webkit.click('button[data-next]');
+  await expect.poll(textOf(webkit, 'header')).toContain('Pause');
+  await webkit.click('main footer > button');
+  await expect.poll(textOf(webkit, '[data-verdict]'), SLOWLY).toContain('Only C lost no requests.');
+});
