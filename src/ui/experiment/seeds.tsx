@@ -5,6 +5,7 @@ import type { Outcome } from '../../course/experiment/play.ts';
 import { rangeOf } from '../../course/experiment/score.ts';
 import { startsOf } from '../../course/experiment/source.ts';
 import { must } from '../../lib/assert.ts';
+import { isSmallDevice } from '../session/device.ts';
 import { messageOf } from '../session/messages.ts';
 import { replayPool } from '../session/replay-pool.ts';
 import type { Comparison } from './comparison.ts';
@@ -14,6 +15,8 @@ import css from './seeds.module.css';
 import { useComparisonState, useExperiment } from './use-comparison.ts';
 
 const MORE = 5;
+/** Each worker holds all clusters of a seed, and needs about 500 MB for three. */
+const AT_ONCE = isSmallDevice() ? 1 : 2;
 
 interface Seeds {
   /** The first has the page's own seed, which tells the moves that fail anyway from those that another seed can't repeat. */
@@ -53,7 +56,10 @@ async function trySeeds({ play: shown, experiment }: Comparison, store: StoreApi
     return outcome;
   };
   try {
-    const outcomes = await Promise.all(Array.from({ length: total }, (_, i) => earlier[i] ?? playSeed(first + i)));
+    const pending = earlier.map((outcome) => Promise.resolve(outcome));
+    for (let i = pending.length; i < total; i++)
+      pending.push(Promise.resolve(pending[i - AT_ONCE]).then(() => playSeed(first + i)));
+    const outcomes = await Promise.all(pending);
     const isComplete = play.moves.length === 0 || experiment.actions.every((_, i) => hasTaken(play.moves, i));
     const text = seedsText(experiment, outcomes, isComplete);
     store.setState({ outcomes, text, duration: play.duration, search: undefined });
