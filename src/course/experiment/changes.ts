@@ -1,5 +1,6 @@
 // Compares a variant's `change` lines with what the laptop has written.
-import { startsWithPath, valueAt } from '../../lib/field-path.ts';
+import type { FieldEdit } from '../../api/field-edit.ts';
+import { pathText, startsWithPath, valueAt } from '../../lib/field-path.ts';
 import { readJson } from '../../lib/json.ts';
 import { ScriptError } from '../script.ts';
 import { linesOfField } from './difference-lines.ts';
@@ -8,11 +9,18 @@ import type { Experiment, Variant } from './experiment.ts';
 /** The first manifest that a command sent for each object, before any change. Undefined: it was a patch. */
 export type Written = Map<string, string | undefined>;
 
-/** A mistyped name would otherwise leave the variant unchanged without a word. */
+/** A mistyped name or path would otherwise leave the variant unchanged without a word. */
 export function unmatchedChange({ changes = [] }: Variant, written: Written): ScriptError | undefined {
   const change = changes.find(({ edit }) => !written.has(edit.object));
-  return change && new ScriptError(change.line, `no command wrote ${change.target}, so check its name and namespace`);
+  if (change !== undefined)
+    return new ScriptError(change.line, `no command wrote ${change.target}, so check its name and namespace`);
+  const idle = changes.find(({ edit }) => removesNothing(edit, written.get(edit.object)));
+  return idle && new ScriptError(idle.line, `${idle.target} has no ${pathText(idle.edit.path)} to remove`);
 }
+
+/** With `always`, a later write may still have the field. */
+const removesNothing = ({ value, last, path }: FieldEdit, manifest: string | undefined): boolean =>
+  value === undefined && last === 0 && manifest !== undefined && valueAt(readJson(manifest), path) === undefined;
 
 /** A change may be meant for an object that only an action creates. */
 export const actionsMayCreate = ({ actions }: Experiment): boolean =>

@@ -119,6 +119,12 @@ test.each([
     'change deploy/',
     'variant C: no command wrote deploy/shpo',
   ],
+  [
+    'a removed field that the object lacks',
+    withVariant('remove deploy/shop spec.stratgy'),
+    'remove deploy/',
+    'has no spec.stratgy to remove',
+  ],
   ['equal variants', withVariant(''), '```variant Third', 'variant C: it is the same as variant A'],
   ['a failed action', TEXT.replace('run 8s', 'kubectl get service/none'), 'kubectl get service/', 'exited with code 1'],
 ])('the checker reports %s', async (_, text, part, message) => {
