@@ -36,7 +36,7 @@ export function Picture(props: Props): ReactNode {
 }
 
 const Drawing = memo(function Drawing({ view, ...props }: Props & { readonly apps: Apps }): ReactNode {
-  const View = (view === 'apps' && Workloads) || (view === 'calls' && Calls) || Machines;
+  const View = { machines: Machines, apps: Workloads, calls: Calls }[view];
   return (
     <div className={css.picture} role="group" aria-label={view} data-framed={View !== Machines || undefined}>
       <View {...props} />

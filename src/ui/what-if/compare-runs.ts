@@ -71,8 +71,8 @@ export async function compareTested(
   const own = sideOf(page, run);
   if (own === undefined) return;
   const edits = changes.map(({ edit }) => edit);
-  const wish = { without: [], inputs: [editsInput(own.recording.inputs, edits)] };
-  const { recording } = planOf(own.recording, { ...wish, until: Math.max(own.recording.until, until) }, Infinity);
+  const edited = { without: [], inputs: [editsInput(own.recording.inputs, edits)] };
+  const { recording } = planOf(own.recording, { ...edited, until: Math.max(own.recording.until, until) }, Infinity);
   const lines = changes.flatMap(({ edit, before, object }): DifferenceLine[] =>
     edit.path.length === 0
       ? [{ kind: 'removed', text: `${object.kind} ${object.name}` }]
@@ -143,9 +143,8 @@ export async function openSides(
     // The selected Pod may not exist there.
     shown.view.getState().select(undefined);
     const { story: _story, ...rest } = recording;
-    const wish = { from: branch.id, recording: rest, running, ...(title !== undefined && { name: title }) };
     void branches.start(
-      wish,
+      { from: branch.id, recording: rest, running, ...(title !== undefined && { name: title }) },
       `This is a new branch${title === undefined ? '' : ` ${title}`}. ${branch.id} is unchanged.`,
     );
   };
