@@ -2,6 +2,7 @@ import { Cloud } from '../api/protocols/cloud.ts';
 import { localEndpoint, type LocalCluster, type LocalNode } from '../api/protocols/local-cluster.ts';
 import { ClusterDefaults, Ports } from '../api/ports.ts';
 import { IMPLIED_VERSION, parseMinorVersion, type MinorVersion } from '../api/releases.ts';
+import type { DescribedMachine, Snapshot } from '../contracts/snapshot.ts';
 import { isObject } from '../lib/json.ts';
 import type { JsonObject } from '../sim/env.ts';
 
@@ -41,6 +42,12 @@ export interface Topology {
   readonly secret: string;
   /** The capacity that workers report to the scheduler. It does not change the simulated hardware. */
   readonly workerSize?: { readonly cpus: number; readonly memoryGi: number };
+  /** Light workers only register, renew their Lease and report their Pods' status. Default: full nodes, with a kubelet and a runtime. */
+  readonly nodes?: 'light';
+  /** Light workers that are described one by one. They replace the numbered workers, and `workers` is their count. */
+  readonly machines?: readonly DescribedMachine[];
+  /** The objects of a real cluster, which are on etcd's disks before the start. */
+  readonly snapshot?: Snapshot;
   /** The run starts with the laptop alone, where minikube, kind or k3d can create a cluster. Of the other choices, only `version` applies. */
   readonly empty?: true;
   /** The cluster that one of those tools has described. It arises during a run, so recordings never contain it. */
