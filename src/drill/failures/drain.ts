@@ -1,6 +1,7 @@
 import { isPodReady } from '../../api/pods.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { namesOf } from '../../cluster/topology.ts';
+import { drainCommand } from '../../contracts/drain-command.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
 import { noVisitFails } from '../rules.ts';
@@ -26,7 +27,7 @@ export const drainFailure: DrillFailure = {
     // The empty machines count as upgraded first. So they give the application no lucky pause.
     for (const name of namesOf(machines).filter((one) => podsOn(one).length > 0)) {
       watch.resetProgressTimer();
-      if (!(await watch.follow(`kubectl drain ${name} --ignore-daemonsets --delete-emptydir-data --force`))) {
+      if (!(await watch.follow(`${drainCommand(name)} --force`))) {
         const left = workloads.filter((workload) => podsOn(name).some((pod) => ownsPod(workload, pod)));
         stalls.push(...watch.stallsOf(`The drain of ${name}`, left.length > 0 ? left : stage.workloads));
         if (workloads.every((workload) => stalls.some((stall) => stall.workloads.includes(workload)))) break;

@@ -1,5 +1,6 @@
 // The commands behind the buttons of the page. The terminal shows them, so they are as a teacher would type them.
 import { optionsText, type Visit } from '../../api/visitors.ts';
+import { drainCommand } from '../../contracts/drain-command.ts';
 import { fnv1a32 } from '../../lib/fnv.ts';
 import { shellWord } from '../../lib/shell-word.ts';
 import type { PodSpec } from '../../api/types.gen.ts';
@@ -152,7 +153,7 @@ function nodeActions(stored: StoredObject, { name }: Named): Action[] {
     readAs('nodes', stored).spec?.unschedulable === true
       ? action('Uncordon', `kubectl uncordon ${name}`)
       : action('Cordon', `kubectl cordon ${name}`),
-    action('Drain', `kubectl drain ${name} --ignore-daemonsets --delete-emptydir-data`),
+    action('Drain', drainCommand(name)),
   ];
 }
 
