@@ -5,6 +5,7 @@ import { IMPLIED_VERSION, parseMinorVersion, type MinorVersion } from '../api/re
 import type { DescribedMachine, Snapshot } from '../contracts/snapshot.ts';
 import { isObject } from '../lib/json.ts';
 import type { JsonObject } from '../sim/env.ts';
+import { parseMachines, parseSnapshot } from './parse-snapshot.ts';
 
 /** The user's choices about a cluster. Recordings and share links contain them. */
 export interface Topology {
@@ -116,7 +117,19 @@ export function parseTopology(value: JsonObject): Topology {
     secret,
     ...(value['workerSize'] !== undefined && { workerSize: parseWorkerSize(value['workerSize']) }),
     ...(empty && NO_CLUSTER),
+    ...describedCluster(value),
   };
+}
+
+/** Described machines get a managed control plane, and no cloud controller manager, which would change their Nodes. */
+function describedCluster({ machines: given, snapshot, bare, empty }: JsonObject): Partial<Topology> {
+  if (given === undefined && snapshot === undefined) return {};
+  if (bare === true || empty === true) throw new Error('A snapshot has a cluster, so it cannot be bare or empty.');
+  const machines = parseMachines(given);
+  if (machines.length > limits.workers.most) throw new Error(`a cluster has at most ${limits.workers.most} machines`);
+  const managed = { controlPlaneNodes: false, etcd: 'stacked', cloud: false, nodes: 'light' } as const;
+  const restored = snapshot !== undefined && { snapshot: parseSnapshot(snapshot) };
+  return { ...managed, workers: machines.length, machines, ...restored };
 }
 
 const NO_CLUSTER = { empty: true, controlPlanes: 1, workers: 0, etcd: 'stacked', cloud: false, zones: 1 } as const;
@@ -203,8 +216,9 @@ export function namesOf(machines: readonly Machine[]): string[] {
   return machines.map(({ name }) => name);
 }
 
-/** `central-1a`, `central-1b`, … */
-export function zonesOf({ zones }: Topology): readonly string[] {
+/** `central-1a`, `central-1b`, …, or the zones of the described machines. */
+export function zonesOf({ zones, machines }: Topology): readonly string[] {
+  if (machines !== undefined) return [...new Set(machines.flatMap(({ zone }) => zone ?? []))].sort();
   return Array.from({ length: zones }, (_, i) => `${Cloud.region}${'abc'.charAt(i)}`);
 }
 
@@ -216,11 +230,13 @@ function zoneAt(topology: Topology, index: number): string {
 export function controlPlaneMachines(topology: Topology): Machine[] {
   if (topology.local !== undefined) return localNodes(topology.local, 'control-plane');
   if (topology.empty) return [];
-  return Array.from({ length: topology.controlPlanes }, (_, i) => ({
-    name: `cp-${i + 1}`,
-    ip: `10.0.0.${11 + i}`,
-    zone: zoneAt(topology, i),
-  }));
+  const { machines } = topology;
+  return Array.from({ length: topology.controlPlanes }, (_, i) => {
+    let name = `cp-${i + 1}`;
+    // The Nodes of a snapshot keep their names.
+    while (machines?.some((machine) => machine.name === name)) name += '-managed';
+    return { name, ip: `10.0.0.${11 + i}`, ...(machines === undefined && { zone: zoneAt(topology, i) }) };
+  });
 }
 /** Machines with etcd: separate ones or the control plane's. */
 export function etcdMachines(topology: Topology): Machine[] {
@@ -237,10 +253,10 @@ export function workerMachines(topology: Topology): Machine[] {
   if (topology.empty) return [];
   return Array.from({ length: topology.workers }, (_, i) => {
     const number = 21 + i;
-    return {
+    const { name, zone } = topology.machines?.[i] ?? {
       name: `${topology.workerPrefix}${topology.firstWorker + i}`,
-      ip: `10.0.${Math.floor(number / 250)}.${number % 250}`,
       zone: zoneAt(topology, i),
     };
+    return { name, ip: `10.0.${Math.floor(number / 250)}.${number % 250}`, ...(zone !== undefined && { zone }) };
   });
 }
