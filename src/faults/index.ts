@@ -62,8 +62,8 @@ export const faults: readonly Fault<object>[] = [
 const GROUPS = ['machine', 'network', 'process', 'app', 'disk', 'cloud'] as const;
 
 /** The faults that the map offers, in the order of its palette. */
-export const offeredFaults: readonly OfferedFault[] = GROUPS.flatMap((group) =>
-  faults.filter((fault): fault is OfferedFault => fault.onMap?.group === group),
+export const offeredFaults = GROUPS.flatMap((group) =>
+  faults.filter((fault): fault is Fault<object> & OfferedFault => fault.onMap?.group === group),
 );
 
 export interface ParsedFault {

@@ -2,7 +2,8 @@ import { UsageError, type Fault, type OnMap, type Target, type TargetKind } from
 import { scopeWords, type Scope } from './pod-target.ts';
 import type { Scene, SceneHost } from './scene.ts';
 
-export type OfferedFault = Fault<object> & { readonly onMap: OnMap };
+/** What the page needs to offer a fault. */
+export type OfferedFault = Pick<Fault<object>, 'name' | 'label' | 'sizes'> & { readonly onMap: OnMap };
 
 const KINDS: Readonly<Record<TargetKind, readonly string[]>> = {
   machine: ['a machine'],

@@ -1,11 +1,10 @@
 import { afterEach, beforeAll, expect, it } from 'vitest';
-import { aimAt } from '../../explain/faults/aim.ts';
 import { newsAt } from '../../explain/faults/fault-news.ts';
 import { podSpec, Watched, workload } from '../../explain/headline/watched.testing.ts';
 import { must } from '../../lib/assert.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { SECOND } from '../../sim/env.ts';
-import { consequenceOf } from '../selectors/consequence.ts';
+import { aimOf, consequenceOf } from '../selectors/consequence.ts';
 import { faultKind, FAULTS } from '../selectors/fault-kinds.ts';
 import { faultMarksOf, marksOnCall, marksOnObject, marksOnPods, markWords } from '../selectors/fault-marks.ts';
 import { appsOf } from './apps.ts';
@@ -29,7 +28,7 @@ function apiPod(): Extract<Target, { kind: 'pod' }> {
 }
 
 function drop(fault: string, target: Target): string {
-  const aim = aimAt(run.model.world, must(faultKind(fault)), target);
+  const aim = aimOf(run.model.world, must(faultKind(fault)), target);
   return aim.command ?? aim.reason;
 }
 
@@ -72,7 +71,7 @@ it('hits what a fault is dropped on', () => {
 });
 
 it('never turns a drop on a Pod into a fault of its machine', () => {
-  const commands = FAULTS.flatMap((fault) => aimAt(run.model.world, fault, apiPod()).command ?? []);
+  const commands = FAULTS.flatMap((fault) => aimOf(run.model.world, fault, apiPod()).command ?? []);
   expect(commands).toHaveLength(9);
   for (const command of commands) expect(command).toContain(` pod/${apiPods()[0]?.name}`);
   expect(drop('power-off', apiPod())).toBe('Power off needs a machine, not a Pod. Drop it on worker-1 instead.');

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 /** Drawn on a grid of 16 with a stroke of 1.4. */
 const PATHS = {
   power: 'M8 2.5v5|M4.6 4.6a4.8 4.8 0 1 0 6.8 0',
+  drain: 'M9 5V2.5H2.5v11H9V11|M6 8h8M11.5 5.5 14 8l-2.5 2.5',
   kill: 'M13.5 8A5.5 5.5 0 1 1 2.5 8a5.5 5.5 0 0 1 11 0Z|m6 6 4 4m0-4-4 4',
   pause: 'M5.5 3.5v9M10.5 3.5v9',
   play: 'M5 3v10l8-5-8-5Z',

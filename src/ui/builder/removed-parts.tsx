@@ -11,7 +11,6 @@ export function RemovedParts({ children }: { readonly children: (commands: Comma
   return children(
     removedParts(world).map((part) => ({
       name: `Put back: ${nameOf(part)}`,
-      label: nameOf(part),
       act: ({ run }) => void runOnLaptop(run, restoreCommands(world, part), `Putting back ${nameOf(part)}`),
     })),
   );

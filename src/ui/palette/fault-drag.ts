@@ -1,8 +1,10 @@
 import type { Press } from '../commands/registry.ts';
+import { aimOf } from '../selectors/consequence.ts';
 import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
-import { aimAt, type Aim } from '../../explain/faults/aim.ts';
+import type { Aim } from '../../explain/faults/aim.ts';
 import { acceptedBy } from '../../faults/index.ts';
 import type { Run } from '../session/run.ts';
+import { runInTerminal } from '../session/terminal-lines.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { targetId, type Drag, type ViewState } from '../stores/view-store.ts';
@@ -55,13 +57,14 @@ export function applyFault(run: Run, name: string, target: Target | undefined): 
   const missed: Aim = { reason: `Nothing is there. ${fault.label} needs ${acceptedIn(run.view.getState(), fault)}.` };
   const holder = target === undefined ? run : holderOf(run, target);
   const { world } = holder.trace.getState().model;
-  const aim = target === undefined ? missed : aimAt(world, fault, victimOf(fault, target));
+  const aim = target === undefined ? missed : aimOf(world, fault, victimOf(fault, target));
   if (aim.command === undefined) {
     run.view.getState().set({ said: shownNames(aim.reason), toast: { text: shownNames(aim.reason), bad: true } });
     return;
   }
   disarm(run);
-  void holder.control.fault(aim.command);
+  if ('node' in aim) runInTerminal(run, [aim.command]);
+  else void holder.control.fault(aim.command);
 }
 
 /** In an experiment, a Pod or an object may exist in only one of the clusters. */
@@ -101,7 +104,7 @@ function verdictOn(run: Run, name: string, pointedAt: Target): Pick<Drag, 'over'
 }
 
 function accepts(run: Run, fault: FaultKind, target: Target): boolean {
-  return aimAt(holderOf(run, target).trace.getState().model.world, fault, target).command !== undefined;
+  return aimOf(holderOf(run, target).trace.getState().model.world, fault, target).command !== undefined;
 }
 
 /** The fault affects this element's own target and not its machine. */

@@ -4,7 +4,7 @@ import { CommandButton } from '../commands/command-button.tsx';
 import { CommandMenu, type MenuSection } from '../commands/command-menu.tsx';
 import { useIsFirstScreen } from '../examples/opening.ts';
 import { commonFaults, FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
-import { useRun, useView } from '../session/use-run.ts';
+import { useRun, useRunState, useView } from '../session/use-run.ts';
 import { useIsPhone, useMediaQuery } from '../widgets/panes/phone.ts';
 import { disarm, startFaultDrag } from './fault-drag.ts';
 import { faultSections } from './fault-menu.ts';
@@ -33,7 +33,11 @@ export function FaultTools(): ReactNode {
   const isTouch = useMediaQuery('(pointer: coarse)');
   // Cutaways show processes, as the Machines view does.
   const mode = useView((view) => (view.inside === undefined ? view.mode : 'machines'));
-  const common = commonFaults(mode);
+  const { topology } = useRun().options;
+  const hasZones = useRunState(
+    ({ machines }) => new Set(machines.flatMap(({ role, zone }) => (role === 'worker' && zone) || [])).size > 1,
+  );
+  const common = commonFaults(mode, topology, hasZones);
   const rare = showsAll ? FAULTS.filter((fault) => !common.includes(fault)) : [];
   const shown = isPhone ? [] : [...common, ...rare];
   return (

@@ -6,9 +6,9 @@ import { completeLine } from '../terminal/complete.ts';
 import { faultSections } from './fault-menu.ts';
 
 describe('the faults', () => {
-  it('are all in the palette except power-on, each with its own label', () => {
+  it('are all in the palette with Drain, except power-on, each with its own label', () => {
     const all = faults.map(({ name }) => name).filter((name) => name !== 'power-on');
-    expect(FAULTS.map(({ name }) => name).sort()).toEqual(all);
+    expect(FAULTS.map(({ name }) => name).sort()).toEqual([...all, 'drain'].sort());
     expect(FAULTS.filter(({ common }) => common)).toHaveLength(3);
     expect(new Set(FAULTS.map(({ label }) => label)).size).toBe(FAULTS.length);
     expect(FAULTS.filter(({ described, icon }) => described.onMap.icon !== icon)).toEqual([]);

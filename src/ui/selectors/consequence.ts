@@ -1,9 +1,10 @@
 import type { Pull } from '../stores/view-store.ts';
 import type { Target } from '../../observe/model/target.ts';
 import type { World } from '../../observe/model/world.ts';
-import type { FaultKind } from './fault-kinds.ts';
-import { aimAt, aimWith, victimName } from '../../explain/faults/aim.ts';
+import { DRAIN, type FaultKind } from './fault-kinds.ts';
+import { aimAt, aimWith, victimName, type Aim } from '../../explain/faults/aim.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
+import { aimDrain, drainForecast, type DrainAim } from '../../explain/faults/drain.ts';
 import { forecastOf } from '../../explain/faults/forecast.ts';
 import { linksOf } from './map-links.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
@@ -39,9 +40,12 @@ export function partitionCommand({ host, direction }: Pull, machines: readonly s
   }
 }
 
+export const aimOf = (world: World, fault: FaultKind, target: Target): Aim | DrainAim =>
+  fault.described === DRAIN ? aimDrain(world, target) : aimAt(world, fault, target);
+
 export function consequenceOf(world: World, fault: FaultKind, target: Target): Consequences {
-  const aim = aimAt(world, fault, target);
+  const aim = aimOf(world, fault, target);
   const name = victimName(target);
   const title = aim.command === undefined ? `${fault.label}: not possible on ${name}` : `${fault.label}: ${name}`;
-  return { title, lines: forecastOf(world, aim) };
+  return { title, lines: 'node' in aim ? drainForecast(world, aim) : forecastOf(world, aim) };
 }

@@ -1,5 +1,7 @@
+import { drainCommand } from '../../contracts/drain-command.ts';
 import { acceptedBy, offeredFaults, type OfferedFault } from '../../faults/index.ts';
 import { isIconName, type IconName } from '../base/icons.tsx';
+import type { JsonObject } from '../../sim/env.ts';
 import type { Mode } from '../stores/view-store.ts';
 
 /** A fault as the page offers it. All of its words come from its description in src/faults. */
@@ -22,8 +24,22 @@ const COMMON: Readonly<Record<Mode, readonly string[]>> = {
   calls: ['power-off', 'latency', 'partition'],
 };
 
+/** It is offered with the faults, but its command is kubectl's. The letters are all taken. */
+export const DRAIN: OfferedFault = {
+  name: 'drain',
+  label: 'Drain',
+  onMap: {
+    group: 'machine',
+    brief: 'Evicts its Pods with kubectl drain',
+    key: '7',
+    icon: 'drain',
+    on: ['machine'],
+    command: drainCommand,
+  },
+};
+
 /** In the order of the menu. */
-export const FAULTS: readonly FaultKind[] = offeredFaults.map((fault) => ({
+export const FAULTS: readonly FaultKind[] = [DRAIN, ...offeredFaults].map((fault) => ({
   name: fault.name,
   label: fault.label,
   key: fault.onMap.key,
@@ -37,4 +53,13 @@ export function faultKind(name: string): FaultKind | undefined {
   return FAULTS.find((fault) => fault.name === name);
 }
 
-export const commonFaults = (mode: Mode): FaultKind[] => COMMON[mode].flatMap((name) => faultKind(name) ?? []);
+/** Up to this size, a cluster with zones keeps the usual toolbar. */
+const MAX_WORKERS_OF_SMALL = 8;
+
+/** People ask of a real or a large cluster whether it can lose a node or a zone. */
+export function commonFaults(mode: Mode, topology: JsonObject, hasZones: boolean): FaultKind[] {
+  const isLarge = hasZones && Number(topology['workers']) > MAX_WORKERS_OF_SMALL;
+  const ofLarge = ['power-off', 'drain', hasZones ? 'zone-outage' : 'partition'];
+  const names = isLarge || topology['snapshot'] !== undefined ? ofLarge : COMMON[mode];
+  return names.flatMap((name) => faultKind(name) ?? []);
+}
