@@ -1,8 +1,7 @@
-import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
+import { Fragment, useLayoutEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
 import { NO_COLOUR } from '../../observe/model/colours.ts';
 import { useGuide } from '../stores/guide.ts';
 import type { Size } from '../widgets/panes/frame.ts';
-import type { Apps } from './apps.ts';
 import { SECOND } from '../../sim/env.ts';
 import { useLayout } from '../widgets/panes/frame-store.ts';
 import { arrangeLarge } from './large-arrangement.ts';
@@ -20,13 +19,17 @@ import { useDetails } from './details.tsx';
 import { useEdgeScroll } from './edge-scroll.ts';
 import { Links } from './links.tsx';
 import { MachineColumn, Zones } from './machine-column.tsx';
+import { groupByNamespace, headingId, type GroupedApps } from './namespace-groups.ts';
+import { NamespaceHeading, NamespacesSummary } from './namespace-heading.tsx';
 import { useApps } from './use-apps.ts';
 
 /** The cluster by its applications: rows are owners, columns are machines, and traffic enters from the left. */
 export function AppsView(): ReactNode {
   const pane = useRef<HTMLElement>(null);
   const run = useRun();
-  const apps = useApps();
+  const all = useApps();
+  const folded = useView((view) => view.folded);
+  const apps = useMemo(() => groupByNamespace(all, folded), [all, folded]);
   const belief = useView((view) => view.belief);
   useAimKeys(pane);
   return (
@@ -46,7 +49,7 @@ export function AppsView(): ReactNode {
 /** The width of a machine's head in a stacked picture, in em. */
 const STACKED_HEAD = 8;
 
-function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean }): ReactNode {
+function Grid({ apps, belief }: { readonly apps: GroupedApps; readonly belief: boolean }): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const size = useSize(scroller);
   useEdgeScroll(scroller);
@@ -72,7 +75,9 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
     useMemo(() => columnsOf(sources, apps.pods), [apps, belief, tick, now]),
   );
   const hosts = useSame(columns.map(({ id, hosts, look }) => ({ id, hosts, isOff: look === 'off' })));
-  const large = isPresent ? arrangeLarge({ apps, columns, hasWaitingPods }, size, maxScale) : undefined;
+  const { groups, order } = apps;
+  const large =
+    isPresent && groups.length === 0 ? arrangeLarge({ apps, columns, hasWaitingPods }, size, maxScale) : undefined;
   const {
     lanes,
     template,
@@ -93,8 +98,10 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
   }, [apps, columns, isStacked, compact, room, scale, maxScale]);
   const blocks = columns.flatMap(({ load }) => (load === undefined ? [] : [...load.cpu.blocks, ...load.memory.blocks]));
   const showsRequests = details && blocks.some(({ colour }) => colour !== NO_COLOUR);
-  const loose = apps.cards.flatMap(({ row }) => (apps.rows.some(({ id }) => id === row) ? [] : row));
-  const order = [...apps.rows.map(({ id }) => id), ...new Set(loose)];
+  const indexes = new Map(order.map((id, i) => [id, i]));
+  const indexOf = (id: string): number => indexes.get(id) ?? 0;
+  const sections =
+    groups.length === 0 ? [[undefined, apps.rows] as const] : groups.map((group) => [group, group.rows] as const);
   const rows = `max-content repeat(${Math.max(1, order.length)}, ${compact ? 'auto' : 'minmax(min-content, 1fr)'}) 0`;
   return (
     <div ref={scroller} className={css.scroller} tabIndex={-1}>
@@ -131,20 +138,33 @@ function Grid({ apps, belief }: { readonly apps: Apps; readonly belief: boolean 
             <i /> requested / <i data-used /> used
           </p>
         )}
-        {apps.rows.map((row, i) => (
-          <AppRow
-            key={row.id}
-            row={row}
-            place={`${i + 2} / ${lanes.length + 1} / auto / -1`}
-            order={i * 2 + 2}
-            columns={hosts}
-            height={rowHeight}
-            width={machineWidth}
-            compact={compact}
-            isLarge={isLarge}
-          />
+        {groups.length > 0 && <NamespacesSummary groups={groups} labelColumns={lanes.length + 1} />}
+        {sections.map(([group, ownRows]) => (
+          <Fragment key={group?.name ?? ''}>
+            {group && (
+              <NamespaceHeading
+                group={group}
+                index={indexOf(headingId(group.name))}
+                labelColumns={lanes.length + 1}
+                columns={hosts}
+              />
+            )}
+            {ownRows.map((row) => (
+              <AppRow
+                key={row.id}
+                row={row}
+                place={`${indexOf(row.id) + 2} / ${lanes.length + 1} / auto / -1`}
+                order={indexOf(row.id) * 2 + 2}
+                columns={hosts}
+                height={rowHeight}
+                width={machineWidth}
+                compact={compact}
+                isLarge={isLarge}
+              />
+            ))}
+          </Fragment>
         ))}
-        <Cards cards={apps.cards} lanes={lanes} order={order} isLarge={isLarge} />
+        <Cards cards={apps.cards} lanes={lanes} order={order} isLarge={isLarge} isGrouped={groups.length > 0} />
         {order.length === 0 && <Empty lanes={lanes.length} />}
         <Links
           isStacked={isStacked}

@@ -3,6 +3,7 @@ import type { Size } from '../widgets/panes/frame.ts';
 import { shortened } from './app-pods.ts';
 import type { Apps } from './apps.ts';
 import type { Card, Column } from './model.ts';
+import type { GroupedApps } from './namespace-groups.ts';
 
 /** The kinds of cards that share a column. They stand above each other. */
 export type Lane = readonly Card['kind'][];
@@ -58,7 +59,12 @@ function laneWidth({ services }: Apps, lane: Lane): number {
 }
 
 /** `pane`: in em at scale 1. `maxScale`: a larger one has made the picture too high. */
-export function arrange(apps: Apps, columns: readonly Column[], pane: Size, maxScale = Infinity): Arrangement {
+export function arrange(
+  apps: Apps & Partial<GroupedApps>,
+  columns: readonly Column[],
+  pane: Size,
+  maxScale = Infinity,
+): Arrangement {
   const { width, height } = pane;
   const widthOf = (lane: Lane): number => laneWidth(apps, lane);
   const isLow = height < LOW_PANE;
@@ -67,13 +73,18 @@ export function arrange(apps: Apps, columns: readonly Column[], pane: Size, maxS
   const fitting = (row: number): number => Math.floor((height / (head + rows * row)) * 40) / 40;
   const isTight = rows > 2 || Math.min(maxScale, fitting(HEIGHTS.row)) < SCALES.usual;
   const machines = Math.max(1, columns.length - 1);
+  const isGrouped = (apps.groups?.length ?? 0) > 0;
   const compact =
+    isGrouped ||
     rows > MAX_ROOMY_ROWS ||
     maxScale < SCALES.least - 1.5 * SHRINK ||
     (rows > 2 && fitting(HEIGHTS.tightRow) < SCALES.least);
   const least = machines > MAX_NAMED_COLUMNS ? WIDTHS.least : WIDTHS.narrow;
+  // A namespace's heading runs across the lanes, and needs their width even if it has folded them away.
+  const labelWith = (lanes: readonly Lane[]): number =>
+    isGrouped && lanes.length === 0 ? LABEL + CARDS.service : LABEL;
   const fixedWith = (lanes: readonly Lane[]): number =>
-    lanes.reduce((sum, lane) => sum + widthOf(lane), LABEL + NO_NODE);
+    lanes.reduce((sum, lane) => sum + widthOf(lane), labelWith(lanes) + NO_NODE);
   const choices = laneChoices(apps);
   const fits = (lanes: readonly Lane[]): boolean => (fixedWith(lanes) + machines * least) * SCALES.least <= width;
   // Spare height lets the cards stand above each other, which leaves more width to the pods.
@@ -101,7 +112,7 @@ export function arrange(apps: Apps, columns: readonly Column[], pane: Size, maxS
   // A wide label has its notes in one line.
   const spare = Math.floor(Math.max(0, Math.min(LABEL, width / scale - fixed - machines * WIDTHS.wide)));
   const machineWidth = Math.max(least, (width / scale - fixed - spare) / machines);
-  const widths = [...lanes.map(widthOf), LABEL + spare, NO_NODE].map((em) => `${em}em`);
+  const widths = [...lanes.map(widthOf), labelWith(lanes) + spare, NO_NODE].map((em) => `${em}em`);
   return {
     lanes,
     template: `${widths.join(' ')} repeat(${machines}, ${machineWidth}em)`,

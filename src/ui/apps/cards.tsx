@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { groupBy } from '../../lib/group-by.ts';
 import { visitCommand } from '../selectors/command-lines.ts';
 import { marksOnObject } from '../selectors/fault-marks.ts';
 import { useFaultMarks } from '../session/use-fault-marks.ts';
@@ -20,31 +21,34 @@ interface Props {
   /** Ids of the grid's rows. */
   readonly order: readonly string[];
   readonly isLarge: boolean;
+  /** Cards keep to their own row, because headings cross their lanes. */
+  readonly isGrouped: boolean;
 }
 
 /** The way of the traffic, left of the rows: visitors, load balancers, Ingresses, Gateways, routes and Services. */
-export function Cards({ cards, lanes, order, isLarge }: Props): ReactNode {
+export function Cards({ cards, lanes, order, isLarge, isGrouped }: Props): ReactNode {
   const { visitors } = useWorld('machines');
   const reached = new Set(cards.flatMap(({ kind, next }) => (kind === 'visitors' || kind === 'ingress' ? next : [])));
   for (const { id, next } of cards) if (reached.has(id)) for (const one of next) reached.add(one);
   const isVisited = ({ id, visits }: Card): boolean =>
     reached.has(id) && visits.some(({ url }) => visitors.some((visitor) => visitor.url === url));
+  const byRow = groupBy(cards, ({ row }) => row);
   const cardsAt = (row: string, j: number): Card[] =>
-    cards.filter((card) => card.row === row && lanes[j]?.includes(card.kind));
+    (byRow.get(row) ?? []).filter(({ kind }) => lanes[j]?.includes(kind));
   const isFree = (row: string, j: number): boolean => cardsAt(row, j).length === 0;
   const hasRouteInOnlyLane = lanes.length === 1 && cards.some(({ kind }) => kind === 'route' || kind === 'ingress');
   return order.flatMap((row, i) =>
     lanes.map((lane, j) => {
       // Large or many cards would stretch the row beside them, so their lane takes the whole height.
-      const isWhole = (isLarge || hasRouteInOnlyLane) && lane.length > 1;
+      const isWhole = !isGrouped && (isLarge || hasRouteInOnlyLane) && lane.length > 1;
       if (isWhole && i > 0) return null;
       const own = isWhole
         ? lane.flatMap((kind) => order.flatMap((id) => cardsAt(id, j).filter((card) => card.kind === kind)))
         : cardsAt(row, j);
       if (own.length === 0) return null;
       // A route and the cards before it stand beside all its backends, and the entrances of a shared lane beside all free rows, so that they make no row tall.
-      const backends = lane.includes('service') ? [] : backendRows(cards, row);
-      const isTall = lane.length > 1 && !lane.includes('service');
+      const backends = isGrouped || lane.includes('service') ? [] : backendRows(cards, row);
+      const isTall = !isGrouped && lane.length > 1 && !lane.includes('service');
       const end = order.findIndex((other, k) => k > i && !((isTall || backends.includes(other)) && isFree(other, j)));
       const start = lane.length > 1 && i === 0 ? 1 : i + 2;
       return (

@@ -70,6 +70,8 @@ export interface ViewState {
   readonly inside?: Inside | undefined;
   /** The namespaces that the user has shown or hidden in the Apps view. */
   readonly namespaces: Readonly<Record<string, boolean>>;
+  /** The namespaces that the user has folded or unfolded there. */
+  readonly folded: ReadonlyMap<string, boolean>;
   readonly example?: OpenExample | undefined;
   /** The mystery that began at this time has been revealed. `guess`: the command of the user's answer, unless they gave up. */
   readonly solved?: { readonly at: number; readonly guess?: string | undefined; readonly isClosed?: true };
@@ -162,6 +164,7 @@ export function createViewStore(before?: ViewState): ViewStore {
   return createStore<ViewState>()((set) => ({
     mode: before?.mode ?? 'machines',
     namespaces: {},
+    folded: new Map(),
     tab: before?.tab ?? 'why',
     left: { kind: 'terminal', session: 1 },
     sessions: [1],
