@@ -3,7 +3,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { World } from '../../observe/model/world.ts';
-import { evictingTaints, toleratedSince } from '../faults/node-loss.ts';
+import { evictingTaints, toleratedSince } from '../../observe/diagnosis/node-loss.ts';
 import type { Answer } from './answer.ts';
 import { missingWork } from './duties.ts';
 

@@ -12,7 +12,7 @@ import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { listed, sentence } from '../../observe/selectors/words.ts';
 import { sinceText } from '../../observe/selectors/time-text.ts';
 import { inOrder } from '../../observe/diagnosis/blame.ts';
-import { evictingTaints, gracePeriodOf, MANAGER, nextEviction, notReadyAt } from '../faults/node-loss.ts';
+import { evictingTaints, gracePeriodOf, MANAGER, nextEviction, notReadyAt } from '../../observe/diagnosis/node-loss.ts';
 import type { Facts } from '../questions/question.ts';
 import type { Answer } from './answer.ts';
 import { blockerOf, clockText, leaderBlocker, obstacleText, UNTIL_NEXT_CONNECTION } from './blockers.ts';

@@ -20,7 +20,7 @@ import { stepsToCause } from '../questions/chain.ts';
 import { quotedLog, type Clue } from './clue.ts';
 import { unmountedText } from './files.ts';
 import { readinessClues } from './readiness.ts';
-import { MANAGER } from '../faults/node-loss.ts';
+import { MANAGER } from '../../observe/diagnosis/node-loss.ts';
 
 /** What each component exits without, on its own machine. */
 const NEEDS: Readonly<Record<string, string>> = { 'kube-apiserver': 'etcd', kubelet: 'containerd' };

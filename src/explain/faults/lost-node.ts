@@ -7,7 +7,7 @@ import type { Observed } from '../../observe/model/writes.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { evictingTaints, gracePeriodOf, toleratedSince, tolerationOf } from './node-loss.ts';
+import { evictingTaints, gracePeriodOf, toleratedSince, tolerationOf } from '../../observe/diagnosis/node-loss.ts';
 
 /** The kubelet renews its Lease this often. */
 export const HEARTBEAT_INTERVAL = 10 * SECOND;

@@ -21,7 +21,7 @@ import { waitingVisits } from '../headline/visits.ts';
 import { heartbeatGapAt } from '../questions/heartbeat-gap.ts';
 import { originText } from '../questions/steps.ts';
 import { harmText } from './harm-text.ts';
-import { nextEviction, userPodsOn } from './node-loss.ts';
+import { nextEviction, userPodsOn } from '../../observe/diagnosis/node-loss.ts';
 
 export interface Outcome {
   /** Whether the visitors noticed, with the figures. */

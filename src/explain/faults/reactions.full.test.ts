@@ -9,7 +9,7 @@ import { must } from '../../lib/assert.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
 import { aimWith } from './aim.ts';
-import type { PodGroup } from './node-loss.ts';
+import type { PodGroup } from '../../observe/diagnosis/node-loss.ts';
 import { reactionsTo, restartOf, textOf, type Reaction } from './reactions.ts';
 
 /** Predictions of the cards and of the headline, held against what the cluster then does. */

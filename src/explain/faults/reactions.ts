@@ -8,7 +8,7 @@ import { sandboxOfPassive } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
 import { nodeNameOf } from '../../observe/model/node-names.ts';
 import { counted, listed, podsText } from '../../observe/selectors/words.ts';
-import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from './node-loss.ts';
+import { evictsFrom, fatesOf, gracePeriodOf, MANAGER, type PodGroup } from '../../observe/diagnosis/node-loss.ts';
 import { apiServerOf, hasNoBalancer, reachOf, type Quorum, type Reach } from '../../observe/diagnosis/reach.ts';
 import { followsLoss } from '../answers/sandbox.ts';
 import { lacksRoom } from './room.ts';

@@ -1,5 +1,5 @@
 import { COMPONENTS, processOf } from '../../observe/model/leaders.ts';
-import { MANAGER } from '../faults/node-loss.ts';
+import { MANAGER } from '../../observe/diagnosis/node-loss.ts';
 import { BALANCER, hasNoBalancer, reachOf, votersOf, type Reach } from '../../observe/diagnosis/reach.ts';
 import { CHECK_DELAY, hasNoBackend } from '../../observe/diagnosis/readiness.ts';
 import { blamed } from '../../observe/diagnosis/blame.ts';

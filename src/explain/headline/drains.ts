@@ -3,7 +3,7 @@ import { labelSelector, matchesLabels } from '../../api/selector.ts';
 import { controllerOf } from '../../observe/notices/pods.ts';
 import { SECOND } from '../../sim/env.ts';
 import { PREFIX, readAs, nameIn } from '../../observe/store/stored.ts';
-import { userPodsOn } from '../faults/node-loss.ts';
+import { userPodsOn } from '../../observe/diagnosis/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { podsText } from '../../observe/selectors/words.ts';
 import { Rank, type Moment, type Headline, type HeadlineRule } from './headline.ts';

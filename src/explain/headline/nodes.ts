@@ -7,7 +7,14 @@ import { nodeReady, podsOf } from '../../observe/model/pods.ts';
 import { isUnconfigured } from '../../observe/model/setup-files.ts';
 import type { World } from '../../observe/model/world.ts';
 import { isAbandoned, machineOf, nodeNameOf } from '../../observe/model/node-names.ts';
-import { evictingTaints, evictsFrom, fateOf, nextEviction, notReadyAt, userPodsOn } from '../faults/node-loss.ts';
+import {
+  evictingTaints,
+  evictsFrom,
+  fateOf,
+  nextEviction,
+  notReadyAt,
+  userPodsOn,
+} from '../../observe/diagnosis/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { listed, podsText, sentence } from '../../observe/selectors/words.ts';
 import { isAnswered } from '../../api/visitors.ts';

@@ -2,7 +2,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import { partsOfKey, PREFIX, readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { machineOf } from '../../observe/model/node-names.ts';
-import { notReadyAt } from '../faults/node-loss.ts';
+import { notReadyAt } from '../../observe/diagnosis/node-loss.ts';
 import { storedUnder } from '../../observe/selectors/stored-under.ts';
 import { endpointsOf, whyUnresponsive, whyStillListed } from '../answers/endpoint.ts';
 import { connectionTexts, whyRoutedThere } from '../request-reasons.ts';

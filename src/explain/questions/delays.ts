@@ -4,7 +4,7 @@ import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
 import { machineOf, nodeNameOf } from '../../observe/model/node-names.ts';
-import { gracePeriodOf, MANAGER, notReadyAt, toleratedSince, tolerationOf } from '../faults/node-loss.ts';
+import { gracePeriodOf, MANAGER, notReadyAt, toleratedSince, tolerationOf } from '../../observe/diagnosis/node-loss.ts';
 import { leaderBlocker } from '../answers/blockers.ts';
 import type { Subject } from '../subject.ts';
 import type { Step } from '../why.ts';

@@ -4,7 +4,7 @@ import { SECOND } from '../../sim/env.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { Revision } from '../../observe/model/world.ts';
 import { writesOf } from '../../observe/model/writes.ts';
-import { tolerationOf } from '../faults/node-loss.ts';
+import { tolerationOf } from '../../observe/diagnosis/node-loss.ts';
 import { answerOf } from '../answers/index.ts';
 import { cluesAbout } from '../clues/index.ts';
 import type { Subject } from '../subject.ts';

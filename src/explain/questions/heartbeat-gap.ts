@@ -2,7 +2,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { Cause, Revision } from '../../observe/model/world.ts';
 import { machineOf } from '../../observe/model/node-names.ts';
-import { gracePeriodOf } from '../faults/node-loss.ts';
+import { gracePeriodOf } from '../../observe/diagnosis/node-loss.ts';
 import type { Step } from '../why.ts';
 import { blamedForPath, blamedForWrite } from '../../observe/diagnosis/blame.ts';
 import { diagnoseProgram, RENEWAL } from '../../observe/diagnosis/machine.ts';

@@ -1,5 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
-import { gracePeriodOf } from '../../explain/faults/node-loss.ts';
+import { gracePeriodOf } from '../../observe/diagnosis/node-loss.ts';
 import { SECOND } from '../../sim/env.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import css from './heartbeat.module.css';

@@ -1,19 +1,18 @@
 import { TAINT_UNREACHABLE, tolerates } from '../../api/taints.ts';
 import type { Pod, Taint } from '../../api/types.gen.ts';
-import { controllerOf, hasEnded } from '../../observe/notices/pods.ts';
+import { controllerOf, hasEnded } from '../notices/pods.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { activeHost, leaseHolder, processOf } from '../../observe/model/leaders.ts';
-import { PREFIX, readAs } from '../../observe/store/stored.ts';
-import { podsInApiOn } from '../../observe/model/pods.ts';
-import type { World } from '../../observe/model/world.ts';
-import { machineOf, nodeNameOf } from '../../observe/model/node-names.ts';
-import { storedUnder } from '../../observe/selectors/stored-under.ts';
+import { activeHost, leaseHolder, processOf } from '../model/leaders.ts';
+import { PREFIX, readAs } from '../store/stored.ts';
+import { podsInApiOn } from '../model/pods.ts';
+import type { World } from '../model/world.ts';
+import { machineOf, nodeNameOf } from '../model/node-names.ts';
+import { storedUnder } from '../selectors/stored-under.ts';
 import { parseTime } from '../../lib/time.ts';
-import { renewedAt, reachOf } from '../../observe/diagnosis/reach.ts';
-import { podsText } from '../../observe/selectors/words.ts';
-import type { Coming } from '../answers/answer.ts';
+import { renewedAt, reachOf } from './reach.ts';
+import { podsText } from '../selectors/words.ts';
 
 export const MANAGER = 'kube-controller-manager';
 
@@ -157,7 +156,10 @@ export function toleratedSince(run: WorldWithEpoch, node: string): Micros {
   return Math.max(Math.min(written, ...added), managerStart(run));
 }
 
-export function nextEviction(run: WorldWithEpoch, node: string): Coming | undefined {
+export function nextEviction(
+  run: WorldWithEpoch,
+  node: string,
+): { text: string; since: Micros; at: Micros } | undefined {
   const groups = fatesOf(run.world, [node], evictingTaints(run.world, node));
   const [first] = groups;
   if (first === undefined || first.fate === 'stays') return undefined;
