@@ -26,6 +26,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   oci: ['lib', 'sim', 'api', 'unix'],
   'control-plane/*': ['lib', 'sim', 'api', 'client'],
   'node/*': ['lib', 'sim', 'api', 'client', 'unix', 'oci'],
+  // A light node is a kubelet without a runtime, and shares its rules.
+  'node/light': ['lib', 'sim', 'api', 'client', 'node/kubelet', 'node/runtime'],
   'infrastructure/*': ['lib', 'sim', 'api', 'client', 'unix', 'oci'],
   // The registry serves the images.
   'infrastructure/registry': [...BASE, 'oci', 'images'],

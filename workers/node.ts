@@ -6,7 +6,7 @@ import { clusterAutoscaler } from '../src/addons/cluster-autoscaler/cluster-auto
 import { coredns } from '../src/addons/coredns/coredns.ts';
 import { nsenter, sshd } from '../src/os/sshd.ts';
 import { kubeProxy } from '../src/node/kube-proxy/kube-proxy.ts';
-import { kubelet } from '../src/node/kubelet/kubelet.ts';
+import { anyKubelet } from '../src/node/light/any-kubelet.ts';
 import { containerd, imagePrograms } from '../src/cluster/image-programs.ts';
 import { serveWorker } from '../src/sim/worker-main.ts';
 import { lateProgram } from '../src/sim/late-program.ts';
@@ -26,7 +26,7 @@ serveWorker({
   'kube-network-policies': kubeNetworkPolicies,
   'kube-proxy': withMounts(kubeProxy),
   kubeadm,
-  kubelet,
+  kubelet: anyKubelet,
   'metrics-server': withMounts(
     lateProgram(async () => (await import('../src/addons/metrics-server/metrics-server.ts')).metricsServer),
   ),

@@ -15,6 +15,7 @@ import { KUBELET_FLAGS, kubeletFlagsText } from '../kubeadm/kubelet.ts';
 import { manifestText, type StaticPod } from '../kubeadm/static-pods.ts';
 import { POLICY_AGENT, POLICY_AGENT_KUBECONFIG } from './addons/network-policies.ts';
 import { componentsOf, etcdFlags, kubeletConfigOf } from './configuration.ts';
+import { lightHost } from './light-host.ts';
 import { machineList, type ListedMachine } from './machine-list.ts';
 import {
   balancerIp,
@@ -231,7 +232,8 @@ function bareHost(machine: ListedMachine, topology: Topology): HostSpec {
 
 export function workerHost(machine: Machine, topology: Topology): HostSpec {
   const flags = [...placeFlags(machine, topology), ...capacityFlags(topology)];
-  return connected(nodeHost({ ...machine, role: 'worker' }, topology, flags), topology);
+  const host = connected(nodeHost({ ...machine, role: 'worker' }, topology, flags), topology);
+  return topology.nodes === 'light' ? lightHost(host, topology) : host;
 }
 
 function ownWorker(program: string, args: JsonObject): InitProcess {

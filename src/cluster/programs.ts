@@ -19,7 +19,7 @@ import { cloudLoadBalancer } from '../infrastructure/cloud/cloud-load-balancer.t
 import { cloud } from '../infrastructure/cloud/cloud.ts';
 import { csiController } from '../addons/csi-controller/csi-controller.ts';
 import { kubeProxy } from '../node/kube-proxy/kube-proxy.ts';
-import { kubelet } from '../node/kubelet/kubelet.ts';
+import { anyKubelet } from '../node/light/any-kubelet.ts';
 import { registry } from '../infrastructure/registry/registry.ts';
 import { containerd, imagePrograms } from './image-programs.ts';
 import type { ProgramTable } from '../sim/env.ts';
@@ -51,7 +51,7 @@ export const programs: ProgramTable = {
   'kube-network-policies': kubeNetworkPolicies,
   'kube-proxy': withMounts(kubeProxy),
   kubeadm,
-  kubelet,
+  kubelet: anyKubelet,
   'metrics-server': withMounts(
     lateProgram(async () => (await import('../addons/metrics-server/metrics-server.ts')).metricsServer),
   ),

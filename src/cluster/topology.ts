@@ -118,6 +118,7 @@ export function parseTopology(value: JsonObject): Topology {
     ...(value['workerSize'] !== undefined && { workerSize: parseWorkerSize(value['workerSize']) }),
     ...(empty && NO_CLUSTER),
     ...describedCluster(value),
+    ...nodeKind(value),
   };
 }
 
@@ -130,6 +131,14 @@ function describedCluster({ machines: given, snapshot, bare, empty }: JsonObject
   const managed = { controlPlaneNodes: false, etcd: 'stacked', cloud: false, nodes: 'light' } as const;
   const restored = snapshot !== undefined && { snapshot: parseSnapshot(snapshot) };
   return { ...managed, workers: machines.length, machines, ...restored };
+}
+
+function nodeKind({ nodes = 'full', bare, empty }: JsonObject): Pick<Topology, 'nodes'> {
+  if (nodes === 'full') return {};
+  if (nodes !== 'light') throw new Error(`nodes must be full or light: got ${JSON.stringify(nodes)}`);
+  if (bare === true || empty === true)
+    throw new Error('Light nodes need a ready-made cluster, so the start cannot be bare or empty.');
+  return { nodes };
 }
 
 const NO_CLUSTER = { empty: true, controlPlanes: 1, workers: 0, etcd: 'stacked', cloud: false, zones: 1 } as const;

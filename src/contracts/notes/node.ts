@@ -30,9 +30,10 @@ type NodeNote =
       readonly code?: number;
       /**
        * 'stand-in': Kubarium does not run the program. 'model': it imitates the program, as with nginx. Absent: it executes the commands.
+       * 'light': its node is light, so it has no process.
        * A second note with the state 'running' follows if a stand-in starts later, for example from a script.
        */
-      readonly simulated?: 'stand-in' | 'model';
+      readonly simulated?: 'stand-in' | 'model' | 'light';
       /** The ports that the stand-in listens on. */
       readonly standInPorts?: readonly number[];
     }

@@ -1,10 +1,12 @@
 import { matchesNode } from '../../api/node-affinity.ts';
 import { SYSCTLS_32 } from '../../api/safe-sysctls.ts';
-import { podRequests } from '../../api/pods.ts';
-import type { Node, Pod } from '../../api/types.gen.ts';
+import { podRequests, qosClass } from '../../api/pods.ts';
+import type { Node, Pod, PodStatus } from '../../api/types.gen.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { quote } from '../../api/status.ts';
 import { untoleratedTaint } from '../../api/taints.ts';
+import { formatTime } from '../../lib/time.ts';
+import type { Micros } from '../../sim/env.ts';
 import { allContainers, isStatic } from './format.ts';
 
 export interface Rejection {
@@ -44,6 +46,17 @@ export function admit(pod: Pod, others: readonly Pod[], node: Node | undefined):
   if (taint !== undefined)
     return predicate('TaintToleration', `node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`);
   return undefined;
+}
+
+export function rejectedStatus(pod: Pod, { reason, message }: Rejection, now: Micros): PodStatus {
+  return {
+    phase: 'Failed',
+    qosClass: qosClass(pod.spec),
+    startTime: formatTime(now),
+    reason,
+    message: `Pod was rejected: ${message}`,
+    ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
+  };
 }
 
 function outOf(reason: string, name: string, wanted: number, used: number, capacity: number): Rejection {

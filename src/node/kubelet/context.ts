@@ -56,6 +56,9 @@ export interface Kubelet {
   networkProblem(): string | undefined;
 }
 
+/** The parts that a light node has too. */
+export type NodeAgent = Pick<Kubelet, 'env' | 'config' | 'client' | 'heartbeat' | 'node'>;
+
 /** Implemented in image-collector.ts. */
 export interface ImageCollection {
   start(): void;

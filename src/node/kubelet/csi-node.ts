@@ -3,14 +3,14 @@ import { Cloud, MOST_DISKS } from '../../api/protocols/cloud.ts';
 import type { CSINode } from '../../api/types.gen.ts';
 import { CSINodes, Nodes } from '../../client/resources.ts';
 import { SECOND } from '../../sim/env.ts';
-import type { Kubelet } from './context.ts';
+import type { NodeAgent } from './context.ts';
 import { apiReason, isApiFailure } from './format.ts';
 
 const RETRY = SECOND;
 const MIGRATED = ['aws-ebs', 'azure-disk', 'azure-file', 'cinder', 'gce-pd', 'portworx-volume', 'vsphere-volume'];
 
 /** Registers the driver of the cloud's disks, which every machine has. */
-export async function registerDriver({ client, config, env }: Kubelet): Promise<void> {
+export async function registerDriver({ client, config, env }: NodeAgent): Promise<void> {
   const name = config.nodeName;
   for (;;) {
     try {

@@ -1,5 +1,4 @@
 import type { Node, Pod, Service } from '../../api/types.gen.ts';
-import { qosClass } from '../../api/pods.ts';
 import { Ports } from '../../api/ports.ts';
 import { createInformer } from '../../client/create-informer.ts';
 import type { Limits, RestClient } from '../../client/contract.ts';
@@ -12,9 +11,8 @@ import { createRestClient } from '../../client/rest-client.ts';
 import { ConfigMaps, Nodes, Pods, Secrets, Services } from '../../client/resources.ts';
 import type { Client } from '../../client/client.ts';
 import { deepEqual } from '../../lib/json.ts';
-import { formatTime } from '../../lib/time.ts';
-import { SECOND, type Env, type TableChanges } from '../../sim/env.ts';
-import { admit, admitSysctls } from './admission.ts';
+import { SECOND, type Env, type Program, type TableChanges } from '../../sim/env.ts';
+import { admit, admitSysctls, rejectedStatus } from './admission.ts';
 import { Allocations } from './allocation.ts';
 import { BackOff } from './back-off.ts';
 import { checked } from '../../client/command-line/checked.ts';
@@ -47,12 +45,19 @@ import { StatusManager } from './status-manager.ts';
 import { podHandlers } from './sync-pod.ts';
 
 /** `kubeAPIQPS` and `kubeAPIBurst`; events have as much again. */
-const LIMITS: Limits = { qps: 50, burst: 100 };
+export const LIMITS: Limits = { qps: 50, burst: 100 };
 
 /** The node agent. `argv` contains upstream's flags (settings.ts), and the values that cAdvisor would measure: `--capacity-cpu` and others. */
-export const kubelet = checked(SETTINGS, start, readYaml);
+export const kubelet = kubeletThat(runFull);
 
-function start(env: Env): void {
+type Run = (env: Env, config: KubeletConfig, api: Connection) => RestClient;
+
+/** A program that reads the kubelet's configuration and keeps its certificate. `run` does the rest. */
+export function kubeletThat(run: Run): Program {
+  return checked(SETTINGS, (env) => start(env, run), readYaml);
+}
+
+function start(env: Env, run: Run): void {
   const config = configOf(env);
   if (config === undefined) return env.exit(1);
   logInfo(env, 'server.go:525', 'Kubelet version', { kubeletVersion: config.release.gitVersion });
@@ -99,11 +104,10 @@ const CHAINS: TableChanges = {
   nat: { 'KUBE-KUBELET-CANARY': { rules: [] } },
 };
 
-function run(env: Env, config: KubeletConfig, api: Connection): RestClient {
-  env.net.restore(CHAINS);
+export function connect(env: Env, config: KubeletConfig, api: Connection): RestClient {
   const servers = [api.server];
   env.trace({ type: 'servers', addresses: servers });
-  const connection = createRestClient(env, {
+  return createRestClient(env, {
     servers,
     authorities: api.tls.authorities,
     // The certificate changes (certificates/rotation).
@@ -112,6 +116,11 @@ function run(env: Env, config: KubeletConfig, api: Connection): RestClient {
     },
     userAgent: 'kubelet',
   });
+}
+
+function runFull(env: Env, config: KubeletConfig, api: Connection): RestClient {
+  env.net.restore(CHAINS);
+  const connection = connect(env, config, api);
   const createClient = (limits?: Limits): Client => recordedClient(env, connection.withLimits(limits), 'kubelet');
   const client = createClient(LIMITS);
   const cri = createCriClient(env);
@@ -283,13 +292,6 @@ function reject(parts: Kubelet, workers: PodWorkers, pod: Pod): boolean {
   if (parts.pleg.get(uidOf(pod)).containers.length > 0 || isStatic(pod)) return false;
   parts.recorder.event(podRef(pod), 'Warning', rejection.reason, rejection.message);
   // A rejected pod loses its earlier status.
-  parts.statuses.finish(pod, {
-    phase: 'Failed',
-    qosClass: qosClass(pod.spec),
-    startTime: formatTime(parts.env.now()),
-    reason: rejection.reason,
-    message: `Pod was rejected: ${rejection.message}`,
-    ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
-  });
+  parts.statuses.finish(pod, rejectedStatus(pod, rejection, parts.env.now()));
   return true;
 }

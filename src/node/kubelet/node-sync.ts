@@ -1,16 +1,16 @@
 import { uuidText } from '../../lib/uuid.ts';
-import type { ContainerImage, Lease, Node, NodeStatus, ObjectMeta } from '../../api/types.gen.ts';
+import type { ContainerImage, Node, NodeStatus } from '../../api/types.gen.ts';
 import { conditionOf } from '../../api/conditions.ts';
 import { CRI_ENDPOINT, criCheckFailure } from '../../api/protocols/cri.ts';
 import { logError, logInfo } from '../../client/klog.ts';
-import { Leases, Nodes } from '../../client/resources.ts';
+import { Nodes } from '../../client/resources.ts';
 import { remembered } from '../../lib/remembered.ts';
-import { formatMicroTime } from '../../lib/time.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { nodeRefOf, type Kubelet } from './context.ts';
 import { registerDriver } from './csi-node.ts';
 import { decodeAnswer, RuntimeFailure } from './cri-client.ts';
 import { apiReason, isApiFailure } from './format.ts';
+import { NodeLease } from './node-lease.ts';
 import { sameData } from './same.ts';
 import { volumesInUse } from './volumes/persistent.ts';
 import { imagesOf, initialNode, nodeStatus, type NodeFacts } from './node-status.ts';
@@ -23,10 +23,6 @@ const READY_GRACE: Micros = 2 * MINUTE;
 const RUNTIME_THRESHOLD: Micros = 30 * SECOND;
 /** Attempts per update: nodeStatusUpdateRetry. */
 const UPDATE_RETRIES = 5;
-const LEASE_SECONDS = 40;
-const LEASE_RENEW: Micros = 10 * SECOND;
-const MAX_LEASE_BACKOFF: Micros = 7 * SECOND;
-const LEASE_NAMESPACE = 'kube-node-lease';
 
 /** Most machines have the same images, so their statuses share this part. */
 const imagesIn = remembered((answer: string) => imagesOf(decodeAnswer<'listImages'>(answer).images));
@@ -53,8 +49,6 @@ export class NodeSync {
   #images: readonly ContainerImage[] = [];
   #reportedAt: Micros | undefined;
   #lastConditions: NodeStatus['conditions'];
-  #lease: Lease | undefined;
-  #leaseLogged: Micros = -MAX_LEASE_BACKOFF;
   #podCidr = '';
   readonly #startedAt: Micros;
   #isCordoned = false;
@@ -84,7 +78,7 @@ export class NodeSync {
     env.spawn(() => this.#watchRuntime());
     if (this.#kubelet.config.kubeconfig === '') return;
     env.spawn(() => this.#keepStatus());
-    env.spawn(() => this.#keepLease());
+    env.spawn(() => new NodeLease(this.#kubelet).keep());
   }
 
   async #watchRuntime(): Promise<void> {
@@ -283,14 +277,14 @@ export class NodeSync {
         `Node ${config.nodeName} has been rebooted, boot id: ${this.#bootId}`,
       );
     const due = this.#reportedAt === undefined || env.uptime() - this.#reportedAt >= REPORT_FREQUENCY;
-    if (!due && !changed(node.status, status)) return;
+    if (!due && !statusChanged(node.status, status)) return;
     this.#conditionEvents(node.status, status);
     await client.patch(
       Nodes,
       config.nodeName,
       undefined,
       'application/strategic-merge-patch+json',
-      { status: patchOf(node.status, status) },
+      { status: nodePatch(node.status, status) },
       { subresource: 'status' },
     );
     this.#reportedAt = env.uptime();
@@ -322,74 +316,10 @@ export class NodeSync {
     tell('DiskPressure', 'NodeHasDiskPressure', 'NodeHasNoDiskPressure');
     tell('Ready', 'NodeReady', 'NodeNotReady');
   }
-
-  async #keepLease(): Promise<void> {
-    const { env } = this.#kubelet;
-    const jitter = env.choices.random(`node lease ${env.host}`);
-    for (;;) {
-      const done = await this.#renewLease();
-      await env.sleep(
-        done
-          ? LEASE_RENEW + jitter.below(Math.floor((LEASE_RENEW * 4) / 100))
-          : 200 * MILLISECOND * (1 + jitter.below(10)),
-      );
-    }
-  }
-
-  /** Logs as often as upstream retries, finally every seven seconds. */
-  #leaseFailed(error: unknown): void {
-    const { env } = this.#kubelet;
-    if (this.#lease !== undefined) logError(env, 'controller.go:195', 'Failed to update lease', error);
-    else if (env.uptime() - this.#leaseLogged >= MAX_LEASE_BACKOFF)
-      logError(env, 'controller.go:201', 'Failed to ensure lease exists, will retry', error);
-    else return;
-    this.#lease = undefined;
-    this.#leaseLogged = env.uptime();
-  }
-
-  #leaseOwner(): Partial<Pick<ObjectMeta, 'ownerReferences'>> {
-    const name = this.#kubelet.config.nodeName;
-    const uid = this.#kubelet.node.get(name)?.metadata.uid;
-    return uid === undefined ? {} : { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] };
-  }
-
-  async #renewLease(): Promise<boolean> {
-    const { heartbeat: client, config, env } = this.#kubelet;
-    const name = config.nodeName;
-    const renewTime = formatMicroTime(env.now());
-    try {
-      if (this.#lease === undefined) {
-        try {
-          this.#lease = await client.get(Leases, name, LEASE_NAMESPACE);
-        } catch (error) {
-          if (apiReason(error) !== 'NotFound') throw error;
-          const lease: Lease = {
-            apiVersion: 'coordination.k8s.io/v1',
-            kind: 'Lease',
-            metadata: { name, namespace: LEASE_NAMESPACE, ...this.#leaseOwner() },
-            spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS, renewTime },
-          };
-          this.#lease = await client.create(Leases, lease);
-          return true;
-        }
-      }
-      this.#lease = await client.update(Leases, {
-        ...this.#lease,
-        // The first lease may be older than the Node.
-        metadata: { ...this.#leaseOwner(), ...this.#lease.metadata },
-        spec: { ...this.#lease.spec, holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS, renewTime },
-      });
-      return true;
-    } catch (error) {
-      if (!isApiFailure(error)) throw error;
-      this.#leaseFailed(error);
-      return false;
-    }
-  }
 }
 
 /** Whether anything besides the heartbeat's time has changed. */
-function changed(before: NodeStatus | undefined, after: NodeStatus): boolean {
+export function statusChanged(before: NodeStatus | undefined, after: NodeStatus): boolean {
   const old: Readonly<Record<string, unknown>> = { ...before };
   if (!sameData(before?.volumesInUse, after.volumesInUse)) return true;
   const fields = Object.entries(after).filter(([key]) => key !== 'conditions');
@@ -401,7 +331,7 @@ function changed(before: NodeStatus | undefined, after: NodeStatus): boolean {
 }
 
 /** Lists without a merge key are replaced completely. The patch contains only the kubelet's own conditions. */
-function patchOf(before: NodeStatus | undefined, after: NodeStatus): Readonly<Record<string, unknown>> {
+export function nodePatch(before: NodeStatus | undefined, after: NodeStatus): Readonly<Record<string, unknown>> {
   const own = new Set(['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready']);
   const patch: Record<string, unknown> = {};
   const old: Readonly<Record<string, unknown>> = { ...before };

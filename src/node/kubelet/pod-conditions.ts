@@ -3,7 +3,6 @@ import type { Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
 import { formatTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import { isRestartableInit } from './format.ts';
-import { podIpOf, type RuntimeStatus } from './runtime-status.ts';
 
 export const RESTARTING_ALL = 'AllContainersRestarting';
 
@@ -18,10 +17,7 @@ export const KUBELET_CONDITIONS: readonly string[] = [
 ];
 
 /** Adds the kubelet's own conditions. */
-export function withConditions(pod: Pod, status: PodStatus, runtime: RuntimeStatus, now: Micros): PodStatus {
-  const sandboxReady =
-    runtime.sandboxes[0]?.state === 'SANDBOX_READY' &&
-    (pod.spec.hostNetwork === true || podIpOf(runtime) !== undefined);
+export function withConditions(pod: Pod, status: PodStatus, sandboxReady: boolean, now: Micros): PodStatus {
   const initialized = initializedCondition(pod, status);
   const containersReady = containersReadyCondition(pod, status);
   const generation = pod.metadata.generation;

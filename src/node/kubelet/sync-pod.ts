@@ -20,7 +20,7 @@ import type { PodHandlers, PodWorker } from './pod-workers.ts';
 import { checkPullSecrets } from './pull-login.ts';
 import { containersToReset, withRestartProgress } from './restart-all.ts';
 import { killContainer, killPod, runPod } from './run-pod.ts';
-import { restartCountOf, type RuntimeStatus } from './runtime-status.ts';
+import { podIpOf, restartCountOf, type RuntimeStatus } from './runtime-status.ts';
 import { mountVolumes, removePodDirectory, tearDownVolumes } from './volumes/manager.ts';
 import { unmountClaims } from './volumes/persistent.ts';
 
@@ -152,7 +152,10 @@ export function statusOf(kubelet: Kubelet, pod: Pod, runtime: RuntimeStatus, ter
   if (canRestartAll(kubelet, pod)) generated = withRestartProgress(generated, input);
   if (hasFeature(config.release, 'InPlacePodLevelResourcesVerticalScaling'))
     generated = { ...generated, ...podResourceStatus(pod) };
-  const status = withConditions(pod, probes.applyTo(pod, generated), runtime, env.now());
+  const sandboxReady =
+    runtime.sandboxes[0]?.state === 'SANDBOX_READY' &&
+    (pod.spec.hostNetwork === true || podIpOf(runtime) !== undefined);
+  const status = withConditions(pod, probes.applyTo(pod, generated), sandboxReady, env.now());
   const isLate = old.phase !== 'Succeeded' && timeLeft(kubelet, pod, status) <= 0;
   // Upstream reports the missed deadline with each status.
   if (isLate) recorder.event(podRef(pod), 'Normal', 'DeadlineExceeded', DEADLINE_EXCEEDED);

@@ -258,7 +258,7 @@ export interface ContainerState {
   readonly code?: number;
   readonly at: Micros;
   /** See the trace note 'container'. */
-  readonly simulated?: 'stand-in' | 'model' | undefined;
+  readonly simulated?: 'stand-in' | 'model' | 'light' | undefined;
   readonly standInPorts?: readonly number[] | undefined;
 }
 

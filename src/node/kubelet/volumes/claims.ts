@@ -3,7 +3,7 @@ import { controllerOf } from '../../../api/owner-references.ts';
 import { claimNameOf } from '../../../api/storage.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../../api/types.gen.ts';
 import { PersistentVolumeClaims, PersistentVolumes } from '../../../client/resources.ts';
-import type { Kubelet } from '../context.ts';
+import type { NodeAgent } from '../context.ts';
 import { isApiFailure, messageOf, uidOf } from '../format.ts';
 
 /** The claim or its volume is not ready, so the kubelet cannot even try to mount it. */
@@ -12,7 +12,7 @@ export class ClaimError extends Error {
 }
 
 /** Throws ClaimError. */
-export async function volumeOfClaim(kubelet: Kubelet, pod: Pod, volume: Volume): Promise<PersistentVolume> {
+export async function volumeOfClaim(kubelet: NodeAgent, pod: Pod, volume: Volume): Promise<PersistentVolume> {
   const name = claimNameOf(pod, volume) ?? '';
   const { namespace = 'default' } = pod.metadata;
   const fail = (reason: string): ClaimError => new ClaimError(`error processing PVC ${namespace}/${name}: ${reason}`);
