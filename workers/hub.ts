@@ -119,6 +119,7 @@ const hub: HubWorker = {
     const recorded = await (recording === undefined
       ? options.choices && withSampleTexts(options)
       : choicesFor(recording));
+    const restoring = topology.snapshot && (await import('../src/cluster/snapshot/restore.ts'));
     const { spares, dedicated, pool } = workersFor();
     if (options.unobserved !== true) allowsWorkers = undefined;
     let relay: RelayPlacement | undefined;
@@ -144,7 +145,8 @@ const hub: HubWorker = {
     const hear = (text: string): void => {
       if (behindGateway?.session === session) link?.hear(text);
     };
-    const machines = provision(topology, seed, epoch);
+    const provisioned = provision(topology, seed, epoch);
+    const machines = restoring?.withSnapshot(provisioned, topology, epoch) ?? provisioned;
     const flow = createFlowControl(watch);
     const choices: (readonly [string, string])[] = [];
     const session: HubSession = createSession({

@@ -10,8 +10,10 @@ import type { Placement } from '../sim/placement/placement.ts';
 import type { Choices, Input, InputAction } from '../sim/session.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { GodView } from '../observe/god-view.ts';
+import { hasSnapshotStarted } from '../observe/store/snapshot-start.ts';
 import { programs } from './programs.ts';
 import { provision } from './provision.ts';
+import { withSnapshot } from './snapshot/restore.ts';
 import { defaultTopology, type Topology } from './topology.ts';
 
 /** 2026-01-01T00:00:00Z: the default start of virtual time. */
@@ -43,7 +45,7 @@ export class Cluster {
     this.topology = { ...defaultTopology, ...options.topology };
     this.#onTrace = options.onTrace;
     const { seed = 1, epoch = DEFAULT_EPOCH } = options;
-    const machines = provision(this.topology, seed, epoch, options.hosts);
+    const machines = withSnapshot(provision(this.topology, seed, epoch, options.hosts), this.topology, epoch);
     this.kernel = new Kernel({
       seed,
       epoch,
@@ -192,7 +194,7 @@ export class Cluster {
   async boot(limit: Micros = 180 * SECOND): Promise<boolean> {
     let checked = -1;
     return this.runUntil((view) => {
-      const changed = view.changedAt(NODES);
+      const changed = this.topology.snapshot ? view.revision : view.changedAt(NODES);
       if (changed === checked) return false;
       checked = changed;
       return areNodesReady(view, this.topology);
@@ -215,8 +217,9 @@ export function nodeCount({ workers, controlPlanes, controlPlaneNodes, empty }: 
   return workers + (controlPlaneNodes ? controlPlanes : 0);
 }
 
-/** Whether every node is Ready. */
+/** Whether every node is Ready, except those that weren't in the snapshot. */
 export function areNodesReady(view: GodView, topology: Topology): boolean {
+  if (topology.snapshot) return hasSnapshotStarted(view, topology.machines ?? []);
   return view.isEvery(NODES, nodeCount(topology), isReadyNode);
 }
 

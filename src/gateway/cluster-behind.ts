@@ -3,6 +3,7 @@ import { GodView } from '../observe/god-view.ts';
 import { areNodesReady, nodeCount, readyNodes } from '../cluster/cluster.ts';
 import { programs as everyProgram } from '../cluster/programs.ts';
 import { provision } from '../cluster/provision.ts';
+import { withSnapshot } from '../cluster/snapshot/restore.ts';
 import { topologyJson, type Topology } from '../cluster/topology.ts';
 import type { Micros, ProgramTable } from '../sim/env.ts';
 import { createSession } from '../sim/hub.ts';
@@ -34,7 +35,7 @@ export function createRun(options: BehindOptions): Session {
     check: createHeapCheck(),
     seed,
     epoch,
-    machines: provision(topology, seed, epoch),
+    machines: withSnapshot(provision(topology, seed, epoch), topology, epoch),
     topology: topologyJson(topology),
     ...(options.realTime === undefined ? {} : { realTime: options.realTime }),
     placement: tapNotes(tapOutput(createInThread(programs), GatewayHost.program, hear), notes),
@@ -59,7 +60,7 @@ export async function bootUntilReady(
   try {
     await new Promise<void>((resolve, reject) => {
       notes.hear = (note) => {
-        if (note.type !== 'etcd.apply') return;
+        if (note.type !== 'etcd.apply' && note.type !== 'etcd.restored') return;
         view.hear(note);
         if (areNodesReady(view, topology)) resolve();
       };

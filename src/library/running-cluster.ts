@@ -13,6 +13,7 @@ import { StoryObserver } from '../observe/story/observer.ts';
 import { parseTopology, topologyJson } from '../cluster/topology.ts';
 import { parseDuration } from '../lib/duration.ts';
 import { MILLISECOND } from '../lib/time.ts';
+import { withNeededFormat } from '../recording/format.ts';
 import { BUILD } from '../sim/build.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
@@ -232,7 +233,7 @@ export class RunningCluster implements Cluster {
       inputs: kernel.inputs,
       ...results,
     };
-    return JSON.stringify(recording);
+    return JSON.stringify(withNeededFormat(recording));
   }
 
   async stop(): Promise<void> {

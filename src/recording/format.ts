@@ -1,4 +1,4 @@
-import { isObject } from '../lib/json.ts';
+import { isObject, type JsonObject } from '../lib/json.ts';
 import type { Input, Timeline } from '../sim/session.ts';
 
 /** The input is a change that Why? has tested, which Try it adds to a branch. */
@@ -16,10 +16,11 @@ export function isTestedChange(input: Input): boolean {
 }
 
 /**
- * Gives a timeline the format that its inputs need. Releases before 0.11.0 would skip a tested change and replay another run,
- * so only timelines with one are `kubarium/3`, which older releases refuse.
+ * Gives a timeline the format that it needs. Older releases would skip a tested change, or ignore light nodes and a snapshot, and
+ * replay another run. So only such timelines are `kubarium/3`, which 0.11.0 and earlier refuse.
  */
-export function withNeededFormat<T extends Timeline>(timeline: T): T {
-  if (timeline.inputs.some(isTestedChange)) return { ...timeline, format: 'kubarium/3' };
+export function withNeededFormat<T extends Timeline & { readonly topology?: JsonObject }>(timeline: T): T {
+  const isLight = timeline.topology?.['nodes'] === 'light';
+  if (isLight || timeline.inputs.some(isTestedChange)) return { ...timeline, format: 'kubarium/3' };
   return timeline.format === 'kubarium/3' ? { ...timeline, format: 'kubarium/2' } : timeline;
 }

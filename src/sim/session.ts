@@ -24,7 +24,7 @@ export type InputAction =
 
 /** The inputs of one branch of a run, and their results. */
 export interface Timeline {
-  /** `kubarium/1` names no build and has no story. `kubarium/3` is `kubarium/2` with a tested change (recording/format.ts). */
+  /** `kubarium/1` names no build and has no story. `kubarium/3` is `kubarium/2` with a tested change or light nodes (recording/format.ts). */
   readonly format: 'kubarium/1' | 'kubarium/2' | 'kubarium/3';
   /** The build that ran these inputs (build.ts). */
   readonly build?: string;

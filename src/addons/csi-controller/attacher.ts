@@ -10,7 +10,7 @@ import { formatTime } from '../../lib/time.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
 
 /** The attachment stays until the disk is detached. */
-const FINALIZER = `external-attacher/${Cloud.driver.replace(/[^a-zA-Z0-9-]/g, '-')}`;
+export const ATTACHER_FINALIZER = `external-attacher/${Cloud.driver.replace(/[^a-zA-Z0-9-]/g, '-')}`;
 const RETRY = SECOND;
 
 export function attacher(cloud: CloudClient): ControllerProgram {
@@ -25,8 +25,8 @@ export function attacher(cloud: CloudClient): ControllerProgram {
       const handle = volume?.spec.csi?.volumeHandle ?? source.persistentVolumeName ?? '';
       const { deletionTimestamp, finalizers = [] } = attachment.metadata;
       if (deletionTimestamp !== undefined) {
-        if (!finalizers.includes(FINALIZER)) return NOTHING;
-        const left = finalizers.filter((one) => one !== FINALIZER);
+        if (!finalizers.includes(ATTACHER_FINALIZER)) return NOTHING;
+        const left = finalizers.filter((one) => one !== ATTACHER_FINALIZER);
         const object = { ...attachment, metadata: { ...attachment.metadata, finalizers: left } };
         const end: Write = { do: 'update', resource: VolumeAttachments, object, accepts: isGone };
         return { writes: [{ do: 'call', call: () => detach(cloud, handle, nodeName) }, end] };
@@ -78,8 +78,11 @@ function protect(
   finalizers: readonly string[],
   next: (kept: VolumeAttachment) => readonly Write[],
 ): readonly Write[] {
-  if (finalizers.includes(FINALIZER)) return next(attachment);
-  const object = { ...attachment, metadata: { ...attachment.metadata, finalizers: [...finalizers, FINALIZER] } };
+  if (finalizers.includes(ATTACHER_FINALIZER)) return next(attachment);
+  const object = {
+    ...attachment,
+    metadata: { ...attachment.metadata, finalizers: [...finalizers, ATTACHER_FINALIZER] },
+  };
   const done = (stored: unknown): readonly Write[] => next(stored as VolumeAttachment);
   return [{ do: 'update', resource: VolumeAttachments, object, done }];
 }

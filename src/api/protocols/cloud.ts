@@ -34,6 +34,9 @@ export function cloudConfigText(token: string): string {
 /** The folder of the cloud's disk with a file for each Instance. */
 export const INSTANCES = '/instances/';
 
+/** The folder of the cloud's disk with a file for each attached disk, which contains the name of its machine. */
+export const ATTACHED_DISKS = '/attached/';
+
 /** The folder of the cloud's disk that describes new machines. Each Kubernetes version has a HostSpec with `$(NAME)`, `$(IP)` and `$(ZONE)`. */
 export const MACHINE_TEMPLATES = '/etc/cloud/machines/';
 /** The file of the cloud's disk with the addresses of the API servers, one a line. */

@@ -44,6 +44,9 @@ export interface ResponseHeader {
   readonly raftTerm: number;
 }
 
+/** The revision of a new store's first write, and so of every object from a snapshot of a real cluster. */
+export const FIRST_REVISION = 2;
+
 export interface KeyValue {
   readonly key: string;
   readonly value: string;

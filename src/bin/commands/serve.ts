@@ -6,6 +6,7 @@ import { rescueRun } from '../../gateway/heap-limit.ts';
 import { quotePath, writeKubeconfig } from '../../gateway/kubeconfig.ts';
 import type { ServeOptions } from '../../gateway/serve-options.ts';
 import { startServing, type Serving } from '../../gateway/serving.ts';
+import { withNeededFormat } from '../../recording/format.ts';
 
 /** Interval at which the program checks for errors of the run. */
 const LOOK_INTERVAL_MS = 1_000;
@@ -24,7 +25,10 @@ export async function serve(options: ServeOptions): Promise<void> {
     // A cluster that is still booting has nothing to save.
     if (serving !== undefined) {
       await serving.close();
-      const recording = JSON.stringify({ ...(await serving.session.export()), story: observer?.story() });
+      const recording = JSON.stringify({
+        ...withNeededFormat(await serving.session.export()),
+        story: observer?.story(),
+      });
       if (options.recording !== undefined) writeFileSync(options.recording, recording);
       else if (code !== 0) log(rescueRun(recording));
     }

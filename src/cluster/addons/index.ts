@@ -27,8 +27,8 @@ const metricsServer: Addon = {
 
 const ADDONS: readonly Addon[] = [coreDns, kindnet, kubeProxy, metricsServer, storage];
 
-/** The manifests that `kubeadm` creates on the first control-plane machine, by path. */
-export function addonManifests(topology: Topology, own = ADDONS): Record<string, string> {
+/** The manifests that `kubeadm` creates on the first control-plane machine, by path. A snapshot brings its own add-ons. */
+export function addonManifests(topology: Topology, own = topology.snapshot ? [] : ADDONS): Record<string, string> {
   const permissions = [kubeletAccess, networkPolicies].filter(({ objects }) => objects(topology).length > 0);
   return Object.fromEntries(
     [...permissions, ...own].map(({ name, objects, later }) => [

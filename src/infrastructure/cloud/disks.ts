@@ -1,4 +1,4 @@
-import { Cloud } from '../../api/protocols/cloud.ts';
+import { ATTACHED_DISKS, Cloud } from '../../api/protocols/cloud.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { SECOND, type Env, type Folder, type Micros } from '../../sim/env.ts';
 import { writeEntries } from '../../unix/attributes.ts';
@@ -11,8 +11,6 @@ const CONNECTION: Micros = 2 * SECOND;
 
 /** The disks. Each is in this folder, or attached to one machine. */
 const DISKS = '/disks/';
-/** A file for each attached disk, with the name of its machine. */
-const ATTACHED = '/attached/';
 
 /** `disks/data`, `disks/data/attach` and `disks/data/detach` with `{"machine":"worker-1"}`. */
 export class Disks implements Collection {
@@ -43,7 +41,7 @@ export class Disks implements Collection {
   }
 
   #machineOf(name: string): string | undefined {
-    return this.#env.disk.read(ATTACHED + name);
+    return this.#env.disk.read(ATTACHED_DISKS + name);
   }
 
   /** Another machine must have released the disk. */
@@ -52,7 +50,7 @@ export class Disks implements Collection {
     await this.#env.sleep(CONNECTION);
     // Another request may have been faster.
     if (this.#isAttached(name, machine)) return;
-    this.#env.disk.write(ATTACHED + name, machine);
+    this.#env.disk.write(ATTACHED_DISKS + name, machine);
     await synced(this.#env);
     this.#env.disk.move(this.#shelf(name), { host: machine, path: diskFolder(Cloud.driver, name) });
     this.#env.trace({ type: 'disk', disk: name, machine, state: 'attached' });
@@ -69,14 +67,14 @@ export class Disks implements Collection {
     await this.#env.sleep(CONNECTION);
     this.#env.disk.move({ host: machine, path: diskFolder(Cloud.driver, name) }, this.#shelf(name));
     this.#env.trace({ type: 'disk', disk: name, machine, state: 'detached' });
-    this.#env.disk.remove(ATTACHED + name);
+    this.#env.disk.remove(ATTACHED_DISKS + name);
     await this.#refresh();
     await synced(this.#env);
   }
 
   /** Takes all disks off a machine that goes away. */
   async release(machine: string): Promise<void> {
-    const attached = this.#env.disk.list(ATTACHED).map((path) => path.slice(ATTACHED.length));
+    const attached = this.#env.disk.list(ATTACHED_DISKS).map((path) => path.slice(ATTACHED_DISKS.length));
     for (const name of attached) await this.#detach(name, machine);
   }
 

@@ -1,6 +1,7 @@
 import type { ReplayMatch } from '../../observe/story/compare.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Recording, Session } from '../../sim/session.ts';
+import { hasSnapshotStarted } from '../../observe/store/snapshot-start.ts';
 import { PREFIX, readAs } from '../../observe/store/stored.ts';
 import { machineReady } from '../../observe/model/pods.ts';
 import type { RunStores } from './run-state.ts';
@@ -12,7 +13,10 @@ import { nodeMachines } from './node-machines.ts';
 /** After this virtual time, the page stops hurrying, because a fault prevents the boot. */
 const LONGEST_BOOT = 180_000_000;
 
-/** The run goes at full speed until every node is Ready and names resolve, then at 1× unless the user chose a speed. */
+/**
+ * The run goes at full speed until every node is Ready and names resolve, then at 1× unless the user chose a speed. Nothing resolves
+ * names in a snapshot, and its nodes may be NotReady for good.
+ */
 export async function bootCluster(
   { state, trace, view }: RunStores,
   session: Session,
@@ -21,16 +25,18 @@ export async function bootCluster(
   if (topology['bare'] === true || topology['empty'] === true) return;
   const nodes = nodeMachines(state.getState().machines, topology);
   const { say } = view.getState();
+  const isSnapshot = topology['snapshot'] !== undefined;
   let ready = false;
   await new Promise<void>((resolve) => {
     const stop = trace.subscribe(({ live: { model, status } }) => {
       const late = status.now >= LONGEST_BOOT;
       if (!status.running || status.speed === Infinity) {
-        if (!ready && nodes.length > 0 && nodes.every(({ name }) => machineReady(model.world, name) === 'True')) {
+        if (isSnapshot) ready = hasSnapshotStarted(model.world, nodes);
+        else if (!ready && nodes.length > 0 && nodes.every(({ name }) => machineReady(model.world, name) === 'True')) {
           ready = true;
           say(`All ${nodes.length} nodes are Ready`);
         }
-        if (!late && !(ready && resolvesNames(model.world))) return;
+        if (!late && !(ready && (isSnapshot || resolvesNames(model.world)))) return;
         if (!ready) say('Not every node is Ready yet');
         void session.setSpeed(1);
       }

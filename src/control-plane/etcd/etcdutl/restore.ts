@@ -7,7 +7,8 @@ import type { Env } from '../../../sim/env.ts';
 import { configurationOf } from '../raft/quorum.ts';
 import { identify } from '../server/identity.ts';
 import { restoredImage } from '../server/keyspace.ts';
-import { Storage } from '../server/storage.ts';
+import type { EtcdOptions } from '../server/options.ts';
+import { Storage, type Files } from '../server/storage.ts';
 
 export class EtcdutlError extends Error {}
 
@@ -28,8 +29,36 @@ export function restore(env: Env, { image }: Snapshot, flags: Flags, pathOf: (pa
     throw new EtcdutlError(`data-dir "${dataDir}" not empty or could not be read`);
   const peers = peersOf(flags);
   checkName(flags, name, peers);
-  const bump = bumpOf(flags);
-  const { clusterId, memberIds } = identify(peers, flags.get('initial-cluster-token') ?? 'etcd-cluster');
+  const clusterToken = flags.get('initial-cluster-token') ?? 'etcd-cluster';
+  const member = { name, dataDir: path, initialCluster: peers, clusterToken };
+  const cluster = writeDataDirectory(env.disk, image, member, bumpOf(flags));
+  return { dataDir, walDir: `${dataDir}/member/wal`, snapDir: `${dataDir}/member/snap`, ...cluster };
+}
+
+type NewMember = Pick<EtcdOptions, 'name' | 'dataDir' | 'initialCluster' | 'clusterToken'>;
+
+/** The files that a restore leaves on a machine, by path. */
+export function dataDirectoryFiles(image: string, member: NewMember): Record<string, string> {
+  const files = new Map<string, string>();
+  const write = (path: string, text: string): boolean => files.set(path, text).has(path);
+  const disk: Files = {
+    read: (path) => files.get(path),
+    write,
+    append: (path, text) => write(path, (files.get(path) ?? '') + text),
+    list: (prefix) => [...files.keys()].filter((path) => path.startsWith(prefix)),
+    remove: (path) => files.delete(path),
+  };
+  writeDataDirectory(disk, image, member, 0);
+  return Object.fromEntries(files);
+}
+
+function writeDataDirectory(
+  disk: Files,
+  image: string,
+  { name, dataDir, initialCluster: peers, clusterToken }: NewMember,
+  bump: number,
+): Pick<Restored, 'clusterId' | 'members'> {
+  const { clusterId, memberIds } = identify(peers, clusterToken);
   const members = sortBy(
     [...peers].map(([each, url]): Member => {
       return { id: memberIds.get(each) ?? '', name: each, peerUrls: [url], clientUrls: [], isLearner: false };
@@ -37,7 +66,7 @@ export function restore(env: Env, { image }: Snapshot, flags: Flags, pathOf: (pa
     ({ id }) => id.padStart(16, '0'),
   );
   const ids = members.map(({ id }) => id);
-  const storage = new Storage(env.disk, path);
+  const storage = new Storage(disk, dataDir);
   storage.load();
   storage.create({ memberId: memberIds.get(name) ?? '', clusterId });
   // The log adds each member with an entry of term 1, after the entries that wrote the keys.
@@ -46,7 +75,7 @@ export function restore(env: Env, { image }: Snapshot, flags: Flags, pathOf: (pa
   const snapshot = { index: ids.length, term: 1, configuration: configurationOf(ids), data };
   storage.saveSnapshot(snapshot, []);
   storage.forgetOld(snapshot);
-  return { dataDir, walDir: `${dataDir}/member/wal`, snapDir: `${dataDir}/member/snap`, clusterId, members };
+  return { clusterId, members };
 }
 
 function peersOf(flags: Flags): Map<string, string> {

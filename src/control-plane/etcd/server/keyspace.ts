@@ -1,5 +1,5 @@
 // Applies committed entries to keys, leases and members. Models server/etcdserver/apply
-import type { AlarmMember, ResponseHeader } from '../../../api/protocols/etcd.ts';
+import { FIRST_REVISION, type AlarmMember, type ResponseHeader } from '../../../api/protocols/etcd.ts';
 import { EtcdFailure, etcdFailure } from '../errors.ts';
 import { applyDeleteRange, applyLeaseRevoke, applyPut, applyTxn } from '../mvcc/apply.ts';
 import type { HeaderOf } from '../mvcc/apply.ts';
@@ -162,6 +162,18 @@ export function restoredImage(data: string, membership: MembershipImage, bump: n
   const deleted = { counts: head.deleted?.counts ?? [], restores: (head.deleted?.restores ?? 0) + 1 };
   const restored: Head = { ...head, revision, compactRevision, deleted, membership };
   return JSON.stringify(restored) + rows;
+}
+
+/** The image of a store that has got these values in one transaction, and no members yet. */
+export function imageOfKeys(values: ReadonlyMap<string, string>): string {
+  const main = FIRST_REVISION;
+  const rows = [...values].map(([key, value], sub) => {
+    const kv = { key, value, createRevision: main, modRevision: main, version: 1 };
+    return `\n${JSON.stringify({ main, sub, key, kv, cause: undefined } satisfies Change)}`;
+  });
+  const membership = { members: [], removed: [] };
+  const head: Head = { revision: main, compactRevision: 0, leases: [], membership, alarms: [] };
+  return JSON.stringify(head) + rows.join('');
 }
 
 /** Reads an `image` from this or another member. */

@@ -32,8 +32,10 @@ interface SnapshotFile extends Snapshot {
   readonly rows?: Pick<Backend, 'path' | 'length'>;
 }
 
+export type Files = Pick<Disk, 'append' | 'list' | 'read' | 'remove' | 'write'>;
+
 export class Storage {
-  private readonly disk: Disk;
+  private readonly disk: Files;
   private readonly directory: string;
   private segment = '';
   /** Checksum of all records in the segment. */
@@ -43,7 +45,7 @@ export class Storage {
   /** undefined: the next snapshot writes all keys. */
   private backend: Backend | undefined;
 
-  constructor(disk: Disk, dataDir: string) {
+  constructor(disk: Files, dataDir: string) {
     this.disk = disk;
     this.directory = `${dataDir}/member`;
   }

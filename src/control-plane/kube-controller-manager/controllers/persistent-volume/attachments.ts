@@ -100,9 +100,8 @@ function detach(disk: Disk, { metadata, spec }: VolumeAttachment): readonly Writ
 
 function attach(disk: Disk, nodeName: string): readonly Write[] {
   const { volume, attachments, users, cache } = disk;
-  const { csi } = volume.spec;
   const node = cache.get(Nodes, nodeName);
-  if (node === undefined || csi === undefined) return [];
+  if (node === undefined) return [];
   const pods = users.filter(({ spec }) => spec.nodeName === nodeName);
   const own = attachments.find(({ spec }) => spec.nodeName === nodeName);
   const title = `volume ${JSON.stringify(volume.metadata.name)}`;
@@ -126,14 +125,18 @@ function attach(disk: Disk, nodeName: string): readonly Write[] {
         : `Volume is already used by pod(s) ${blockers.map(({ metadata }) => metadata.name).join(', ')}`;
     return warn(disk, pods, `Multi-Attach error for ${title} ${reason}`);
   }
-  const id = bytesToHex(sha256(utf8ToBytes(csi.volumeHandle + csi.driver + nodeName)));
-  const object: VolumeAttachment = {
+  return [{ do: 'create', resource: VolumeAttachments, object: attachmentOf(volume, nodeName), accepts: isTaken }];
+}
+
+export function attachmentOf(volume: PersistentVolume, nodeName: string): VolumeAttachment {
+  const { driver = '', volumeHandle = '' } = volume.spec.csi ?? {};
+  const id = bytesToHex(sha256(utf8ToBytes(volumeHandle + driver + nodeName)));
+  return {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'VolumeAttachment',
     metadata: { name: `csi-${id}` },
-    spec: { attacher: csi.driver, nodeName, source: { persistentVolumeName: volume.metadata.name } },
+    spec: { attacher: driver, nodeName, source: { persistentVolumeName: volume.metadata.name } },
   };
-  return [{ do: 'create', resource: VolumeAttachments, object, accepts: isTaken }];
 }
 
 /** Models isMultiAttachForbidden. */

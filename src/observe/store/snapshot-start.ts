@@ -1,0 +1,24 @@
+// The start of a run whose etcd was restored from a snapshot of a real cluster.
+import { isConditionTrue } from '../../api/conditions.ts';
+import { FIRST_REVISION } from '../../api/protocols/etcd.ts';
+import type { Store } from './store.ts';
+import { PREFIX, readAs } from './stored.ts';
+
+type Objects = Pick<Store, 'objects'>;
+
+/** The scheduler has been elected, and the controller manager has read the cluster and published its CA. */
+const SIGNS_OF_LIFE = [`${PREFIX.leases}kube-system/kube-scheduler`, `${PREFIX.configmaps}default/kube-root-ca.crt`];
+
+export const hasControlPlaneStarted = ({ objects }: Objects): boolean => SIGNS_OF_LIFE.every((key) => objects.has(key));
+
+/** A restored Node is Ready before its machine has started, so its Lease decides. One that was NotReady stays so. */
+export function hasMachineStarted({ objects }: Objects, name: string): boolean {
+  const node = objects.get(PREFIX.nodes + name);
+  if (node === undefined) return false;
+  const isReady = isConditionTrue(readAs('nodes', node).status?.conditions, 'Ready');
+  if (node.createRevision > FIRST_REVISION) return isReady;
+  return !isReady || objects.get(`${PREFIX.leases}kube-node-lease/${name}`)?.version !== 1;
+}
+
+export const hasSnapshotStarted = (store: Objects, machines: readonly { readonly name: string }[]): boolean =>
+  hasControlPlaneStarted(store) && machines.every(({ name }) => hasMachineStarted(store, name));
