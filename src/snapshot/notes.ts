@@ -1,0 +1,22 @@
+import type { SnapshotNote } from '../contracts/snapshot.ts';
+import { listed } from '../observe/selectors/words.ts';
+
+const MAX_NAMES = 8;
+
+/** Collects notes. Those with the same text become one, followed by the names that it applies to. */
+export class Notes {
+  readonly #notes = new Map<string, { readonly kind: SnapshotNote['kind']; readonly names: Set<string> }>();
+
+  add(kind: SnapshotNote['kind'], text: string, name?: string): void {
+    const note = this.#notes.get(text) ?? { kind, names: new Set() };
+    this.#notes.set(text, note);
+    if (name !== undefined) note.names.add(name);
+  }
+
+  list(): SnapshotNote[] {
+    return [...this.#notes].map(([text, { kind, names }]) => ({
+      kind,
+      text: names.size === 0 ? text : `${text}: ${listed([...names], MAX_NAMES)}.`,
+    }));
+  }
+}
