@@ -24,7 +24,7 @@ export function drainOf(scene: Scene, lives: readonly PodLife[], { nodes: [node 
   if (pods.length === 0) return { ...outcome, state: 'drained' };
   const rejections = between(history.refusals, at, world.now).filter(({ isUser }) => isUser);
   const blocking = rejections.length === 0 ? [] : staying.flatMap((pod) => budgetsAgainst(scene, pod));
-  const budgets = [...new Map(blocking.map((budget) => [`${budget.namespace}/${budget.name}`, budget])).values()];
+  const budgets = [...new Map(blocking.map((budget) => [budget.key, budget])).values()];
   if (budgets.length > 0) return { ...outcome, state: 'blocked', budgets };
   const isEvicting = world.now - (rejections.at(-1)?.at ?? at) < RETRY;
   const isTerminating = staying.length < pods.length && !scene.lost.has(node);
@@ -41,6 +41,7 @@ function budgetsAgainst({ world }: Scene, { metadata: { namespace = '', labels }
   return selecting
     .filter(({ status }) => overlaps || (status?.disruptionsAllowed ?? 0) === 0)
     .map(({ metadata, status }) => ({
+      key: `${PREFIX.poddisruptionbudgets}${namespace}/${metadata?.name}`,
       namespace,
       name: metadata?.name ?? '',
       healthy: status?.currentHealthy ?? 0,

@@ -43,7 +43,7 @@ export function judge(scene: Scene, workload: Workload): Judged {
   if (excuse !== undefined)
     return { outcome: { ...facts, verdict: 'not-judged', reasons: [excuse], downFor: 0, evidence }, waits, changedAt };
 
-  const downFor = downtimeOf(lives, readyBefore, scene.world.now);
+  const downFor = downtimeOf(lives, readyBefore, desired === 0 ? changedAt : scene.world.now);
   if (ready >= Math.min(readyBefore, desired)) {
     const reasons = lossesOf(scene, lives, downFor);
     if (ready < desired && readyBefore < desired) reasons.push({ kind: 'already-short' });
@@ -113,7 +113,8 @@ function lossesOf(scene: Scene, lives: readonly PodLife[], downFor: Micros): Rea
   if (downFor === 0 || hit.length < lost.length)
     return [...preempted, { kind: 'some-replicas-hit', count: hit.length }];
   const [place, other] = nodes.length === 1 ? nodes : new Set(nodes.map((node) => zoneOf(scene, node) ?? node));
-  return [{ kind: 'all-replicas-hit', ...(place !== undefined && other === undefined && { place }) }, ...preempted];
+  const shared = place !== undefined && other === undefined && { place, isZonal: nodes.length > 1 };
+  return [{ kind: 'all-replicas-hit', isZonal: false, ...shared }, ...preempted];
 }
 
 /** One of each kind. Of several Pods without room, the scheduler's verdicts may only be on record for some. */

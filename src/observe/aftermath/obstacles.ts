@@ -137,7 +137,7 @@ function pinnedVolume(scene: Scene, pod: Pod): Reason[] | undefined {
     if (homes.length === 0 || homes.some((name) => scene.left.has(name))) continue;
     const isZonal = terms.some(({ matchExpressions = [] }) => matchExpressions.some(({ key }) => key.endsWith('zone')));
     const zone = isZonal ? zoneOf(scene, homes[0] ?? '') : undefined;
-    return [{ kind: 'volume-pinned', place: zone ?? homes.join(', ') }];
+    return [{ kind: 'volume-pinned', place: zone ?? homes.join(', '), isZonal: zone !== undefined }];
   }
   return undefined;
 }

@@ -61,7 +61,7 @@ export interface WorkloadOutcome {
 
 export type Reason =
   /** Its volume can only be used in this zone or on this node, where no node is left for it. */
-  | { readonly kind: 'volume-pinned'; readonly place: string }
+  | { readonly kind: 'volume-pinned'; readonly place: string; readonly isZonal: boolean }
   /** Its new Pod can't attach a volume that is still attached to this lost node. */
   | { readonly kind: 'volume-attached'; readonly node: string }
   /** A StatefulSet, or a Job that waits for failure, doesn't replace a Pod until its node confirms that it has stopped. */
@@ -83,7 +83,7 @@ export type Reason =
   /** Its controller hasn't created the missing Pods. */
   | { readonly kind: 'not-created' }
   /** All of its Ready Pods ran on the affected nodes. `place`: their node, or else their zone, if they shared one. */
-  | { readonly kind: 'all-replicas-hit'; readonly place?: string }
+  | { readonly kind: 'all-replicas-hit'; readonly place?: string; readonly isZonal: boolean }
   /** It lost this many Ready Pods, and kept others. */
   | { readonly kind: 'some-replicas-hit'; readonly count: number }
   /** It had fewer Ready Pods than desired before the fault, too. */
@@ -134,6 +134,7 @@ export interface DrainOutcome {
 }
 
 export interface BlockingBudget {
+  readonly key: string;
   readonly namespace: string;
   readonly name: string;
   readonly healthy: number;
