@@ -130,7 +130,7 @@ const hub: HubWorker = {
     else {
       placement = relay = createRelay({
         inThread: () => createInThread(programs),
-        inWorkers: isLarge(topology) ? pool : dedicated,
+        inWorkers: isLarge(topology) || topology.nodes === 'light' ? pool : dedicated,
         rerun: (other) => session.rerun(other),
         keepsBoot: options.unobserved !== true,
         listener: (workers) => report({ workers }),

@@ -16,13 +16,14 @@ export interface ServeOptions {
 }
 
 export const SERVE_FLAGS =
-  '[--port N] [--kubernetes-version 1.36] [--control-planes 3] [--workers 3] [--external-etcd MEMBERS] [--zones 1] [--cloud true] [--seed 1] [--speed 1|max] [--kubeconfig FILE] [--recording FILE]';
+  '[--port N] [--kubernetes-version 1.36] [--control-planes 3] [--workers 3] [--nodes full|light] [--external-etcd MEMBERS] [--zones 1] [--cloud true] [--seed 1] [--speed 1|max] [--kubeconfig FILE] [--recording FILE]';
 
 const NAMES = [
   'port',
   'kubernetes-version',
   'control-planes',
   'workers',
+  'nodes',
   'external-etcd',
   'zones',
   'cloud',
@@ -51,6 +52,7 @@ export function parseServeOptions(words: readonly string[], command = 'npm run s
       controlPlanes: number('control-planes', 3, 7),
       workers: number('workers', 3, 5_000),
       ...(given.has('external-etcd') ? { etcd: 'external', etcdMembers: number('external-etcd', 3, 5) } : {}),
+      nodes: given.get('nodes') ?? 'full',
       zones: number('zones', 1, 3),
       cloud: cloud === 'true',
       door: true,

@@ -57,7 +57,7 @@ describe('createCluster', () => {
     await expect(cluster.type('sleep 60', { timeout: '1s' })).rejects.toThrow('"sleep 60" did not finish within 1s');
     await expect(createCluster({ controlPlanes: 2 })).rejects.toThrow('controlPlanes must be one of 1, 3, 5, 7');
     await expect(createCluster({ seed: 0.5 })).rejects.toThrow('seed must be a whole number');
-    await expect(createCluster({ ...SMALL, ...{ nodes: 2 } })).rejects.toThrow('unknown option nodes');
+    await expect(createCluster({ ...SMALL, ...{ machines: 2 } })).rejects.toThrow('unknown option machines');
     expect(await cluster.type('echo ok')).toBe('ok\n');
   });
 

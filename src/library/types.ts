@@ -10,6 +10,8 @@ export interface ClusterOptions {
   readonly controlPlanes?: number;
   /** 0 to 5000, if Node's heap has room for them. Default: 3. The machines are `worker-1`, `worker-2`, … */
   readonly workers?: number;
+  /** Light workers report their Pods as Ready but run nothing in them, which is enough for scheduling. Default: `'full'`. */
+  readonly nodes?: 'full' | 'light';
   /** 1 to 3. Default: 1. */
   readonly zones?: number;
   /** Adds a cloud controller manager, so that Services get load balancers. Default: false. */

@@ -16,6 +16,7 @@ export const coreDns: Addon = {
   name: NAME,
   objects(topology) {
     const cluster = clusterRelease(topology);
+    if (needsControlPlanes(topology)) return coreDnsObjects(cluster, 1, onlyControlPlanes);
     // Any node suits the first pod, except a single control plane.
     return prefersControlPlanes(topology) ? coreDnsObjects(cluster, 1, onControlPlanes) : coreDnsObjects(cluster, 0);
   },
@@ -27,7 +28,8 @@ const fullSize = { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { 
 /** Workers come before a single control plane: after its loss, no controller removes its pod from the Service. */
 function candidatesOf(topology: Topology): readonly Machine[] {
   const controlPlanes = topology.controlPlaneNodes ? controlPlaneMachines(topology) : [];
-  return prefersControlPlanes(topology) ? controlPlanes : [...workerMachines(topology), ...controlPlanes];
+  if (needsControlPlanes(topology) || prefersControlPlanes(topology)) return controlPlanes;
+  return [...workerMachines(topology), ...controlPlanes];
 }
 
 /** The workers belong to users if the control plane has a node for each pod. */
@@ -35,8 +37,15 @@ function prefersControlPlanes({ controlPlaneNodes, controlPlanes }: Topology): b
   return controlPlaneNodes && controlPlanes >= REPLICAS;
 }
 
+/** CoreDNS wouldn't run on a light worker. */
+const needsControlPlanes = ({ controlPlaneNodes, nodes }: Topology): boolean => controlPlaneNodes && nodes === 'light';
+
+const isControlPlane = { matchExpressions: [{ key: CONTROL_PLANE_ROLE, operator: 'Exists' }] };
+
 const onControlPlanes: NodeAffinity = {
-  preferredDuringSchedulingIgnoredDuringExecution: [
-    { weight: 100, preference: { matchExpressions: [{ key: CONTROL_PLANE_ROLE, operator: 'Exists' }] } },
-  ],
+  preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference: isControlPlane }],
+};
+
+const onlyControlPlanes: NodeAffinity = {
+  requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [isControlPlane] },
 };

@@ -31,6 +31,8 @@ export function ResetDialog(): ReactNode {
   const [zones, setZones] = useState(String(before.zones));
   const [cloud, setCloud] = useState(before.cloud);
   const [bare, setBare] = useState(before.bare);
+  const [nodes, setNodes] = useState<string>(before.nodes ?? 'full');
+  const light = nodes === 'light' && !bare && { nodes };
   const start = (): void => {
     try {
       const apart: Record<string, string> = etcd === 'stacked' ? {} : { etcd, etcdMembers: String(before.etcdMembers) };
@@ -45,12 +47,13 @@ export function ResetDialog(): ReactNode {
               zones: Number(zones),
               cloud,
               bare,
+              ...light,
               ...(etcd === 'stacked' ? {} : { etcd, etcdMembers: before.etcdMembers }),
             },
         page.hasGateway,
       );
       const size = { controlPlanes, workers, zones, cloud: String(cloud), ...apart, ...(bare && { bare: 'true' }) };
-      const address = new URLSearchParams({ seed, version, ...(isEmpty ? { empty: 'true' } : size) });
+      const address = new URLSearchParams({ seed, version, ...(isEmpty ? { empty: 'true' } : { ...size, ...light }) });
       history.replaceState(null, '', `#${address.toString()}`);
       closeDialog(run);
       void page.open(next);
@@ -112,6 +115,13 @@ export function ResetDialog(): ReactNode {
               value={workers}
               onChange={(event) => setWorkers(event.target.value)}
             />
+          </label>
+          <label title={bare ? 'Bare machines always have a full kubelet.' : undefined}>
+            Nodes
+            <select value={bare ? 'full' : nodes} disabled={bare} onChange={(event) => setNodes(event.target.value)}>
+              <option value="full">full: Pods run programs</option>
+              <option value="light">light: nothing runs in Pods</option>
+            </select>
           </label>
           <label>
             Zones

@@ -7,7 +7,8 @@ const MOST_WORKERS = 61;
 
 /** Small clusters have one worker for each machine and each program of the control plane. In large clusters, machines share workers. */
 export function placementFor(topology: Topology, usesWorkers: boolean): PlacementName {
-  if (!usesWorkers) return 'in-thread';
+  // Light nodes have too little work for Web Workers, which would only add a second copy of the control plane.
+  if (!usesWorkers || topology.nodes === 'light') return 'in-thread';
   return isLarge(topology) ? 'pool' : 'workers';
 }
 

@@ -6,7 +6,7 @@ import { optionsOf } from '../session/options.ts';
 export function optionsFromUrl(hash: string, gateway: boolean): OpenOptions {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
   const topology: Record<string, number | string | boolean> = {};
-  for (const name of ['version', 'etcd']) {
+  for (const name of ['version', 'etcd', 'nodes']) {
     const value = words.get(name);
     if (value !== null) topology[name] = value;
   }
