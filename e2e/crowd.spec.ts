@@ -1,62 +1,106 @@
-// A cluster that is too large for a card per machine: its workers are tiles.
+// The picture for many machines: zones, nodes and Pods in groups, above a folded control plane.
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, closeAllPages, dropFault, openCluster, run, type ClusterPage } from './cluster-page.ts';
-import { pauseRun, resumeRun, statusOf } from './session.ts';
-
-test.describe.configure({ mode: 'serial' });
-
-/** Enough for machines to share Web Workers, and for tiles without names. */
-const WORKERS = 151;
+import { boxOf, closeAllPages, dropFault, openCluster, openPaused, run, type ClusterPage } from './cluster-page.ts';
+import { passTimeUntil, pauseRun, resumeRun, statusOf } from './session.ts';
 
 let cluster: ClusterPage;
 let page: Page;
-
-test.beforeAll(async ({ browser }) => {
-  page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-  cluster = await openCluster(page, `#controlPlanes=1&workers=${WORKERS}`);
-});
 
 test.afterAll(closeAllPages);
 
 const machine = (name: string) => cluster.target(`machine:${name}`);
 const title = () => page.getByRole('complementary', { name: 'inspector' }).getByRole('heading', { level: 2 });
 
-test('the page lets machines share workers, and a click opens a tile @sweep', async () => {
-  expect((await statusOf(page)).placement).toBe('pool');
-  await expect(cluster.target('component:worker-100/kubelet')).toHaveCount(0);
-  await machine('worker-100').click();
-  await expect(title()).toHaveText('worker-100');
-  await cluster.target('component:worker-100/kubelet').click();
-  await expect(title()).toHaveText('kubelet on worker-100');
+test('a large cluster is drawn by zone, with a search, a zoom and faults on its zones', async ({ page: own }) => {
+  page = own;
+  cluster = await openPaused(page, '#controlPlanes=1&workers=13&zones=3&nodes=light&placement=in-thread');
+  await run(cluster, 'kubectl create deployment cart --image=nginx --replicas=2; kubectl cordon worker-5');
+  await run(cluster, 'kubectl create deployment cart-cache --image=nginx --replicas=3');
+  await run(cluster, `kubectl run big --image=nginx --overrides='{"spec":{"nodeSelector":{"size":"big"}}}'`);
+  await passTimeUntil(page.getByRole('button', { name: '1 Pending' }));
+  await expect(machine('worker-5')).toContainText(/cordoned.*CPU \d+%/);
+
+  const found = page.locator('[data-found="true"]');
+  await page.getByRole('group', { name: 'legend' }).getByRole('button', { name: 'cart-cache' }).click();
+  await expect(found).toHaveCount(3);
+  await page.keyboard.press('/');
+  await page.keyboard.type('cart');
+  await expect(found).toHaveCount(2);
+  await expect(page.getByRole('main').getByRole('status')).toHaveText(/^2 Pods on 2 nodes in \d zones?$/);
+
+  const host = (await found.first().getAttribute('data-host')) ?? '';
+  await machine(host).press('+');
+  await expect(machine(host)).toContainText(/CPU [\d.]+ of \d+ requested.*cart-/);
+  await expect(machine(host)).toBeFocused();
+  await page.keyboard.press('0');
+  await expect(page.locator('[data-target^="machine:worker-"]')).toHaveCount(13);
+
+  const zone = cluster.target('zone:central-1b');
+  await dropFault(cluster, 'power-off', zone.getByRole('heading'));
+  await expect(zone.locator('[data-state="off"][data-target]')).toHaveCount(4);
+  await zone.getByRole('button', { name: /^Heal/ }).click();
+  await expect(machine('worker-2')).toHaveAttribute('data-state', 'on');
+  await machine('worker-2').press('ArrowUp');
+  await expect(zone).toBeFocused();
+  await page.keyboard.press('e');
+  await page.keyboard.press('Enter');
+  await expect(zone).toHaveAccessibleName('zone central-1b, 4 nodes, zone outage');
+
+  await dropFault(cluster, 'power-off', machine('cp-1'));
+  await expect(machine('cp-1')).toHaveAttribute('data-state', 'off');
+  await page.getByRole('button', { name: 'Control plane', expanded: false }).click();
+  await cluster.target('component:cp-1/etcd').click();
+  await expect(title()).toHaveText('etcd on cp-1');
 });
 
-test('the arrow keys go from worker to worker, and Enter selects one @sweep', async () => {
-  await expect(page.getByRole('group', { name: /^151 workers; / })).toHaveCount(1);
-  await machine('worker-1').press('ArrowRight');
-  await expect(machine('worker-2')).toBeFocused();
-  await machine('worker-2').press('Enter');
-  await expect(title()).toHaveText('worker-2');
-  await page.getByRole('button', { name: 'Close the inspector' }).click();
-});
+test.describe('151 workers', () => {
+  test.describe.configure({ mode: 'serial' });
 
-test('a fault falls on the machine under the pointer; Belief shows who has not heard of it @sweep', async () => {
-  // After 40 s, the control plane notices.
-  await pauseRun(page);
-  await dropFault(cluster, 'power-off', machine('worker-57'));
-  await expect(machine('worker-57')).toHaveAttribute('data-state', 'off');
-  await page.keyboard.press('b');
-  await expect(machine('worker-57')).toHaveAttribute('data-state', 'on');
-  await expect(machine('worker-57')).toHaveAttribute('title', /Node Ready/);
-  await page.keyboard.press('b');
-  await expect(machine('worker-57')).toHaveAttribute('data-state', 'off');
-  await resumeRun(page);
-});
+  // Enough for machines to share Web Workers, and for nodes without names.
+  test.beforeAll(async ({ browser }) => {
+    page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    cluster = await openCluster(page, '#controlPlanes=1&workers=151');
+  });
 
-test('a zoomed map has the cards of a small cluster, and a click selects a pod @sweep', async () => {
-  await run(cluster, `kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"worker-80"}}'`);
-  await machine('worker-80').hover();
-  while ((await boxOf(machine('worker-80'))).width < 420) await page.mouse.wheel(0, -100);
-  await expect(cluster.target('component:worker-80/kubelet')).toBeVisible();
-  await page.getByRole('main').locator('[data-shape="running"]').filter({ hasText: 'web: ' }).click();
-  await expect(title()).toHaveText('web');
+  test('share Web Workers and all fit the pane, and a double click zooms into one @sweep', async () => {
+    expect((await statusOf(page)).placement).toBe('pool');
+    await expect(machine('worker-151')).toBeInViewport({ ratio: 1 });
+    await expect(cluster.target('component:worker-100/kubelet')).toHaveCount(0);
+    await machine('worker-100').dblclick();
+    await expect(title()).toHaveText('worker-100');
+    await cluster.target('component:worker-100/kubelet').click();
+    await expect(title()).toHaveText('kubelet on worker-100');
+    await page.getByRole('button', { name: /^All nodes/ }).click();
+  });
+
+  test('the arrow keys go from worker to worker, and Enter selects one @sweep', async () => {
+    await expect(page.getByRole('group', { name: /^151 workers; / })).toHaveCount(1);
+    await machine('worker-1').press('ArrowDown');
+    await expect(machine('worker-2')).toBeFocused();
+    await machine('worker-2').press('Enter');
+    await expect(title()).toHaveText('worker-2');
+    await page.getByRole('button', { name: 'Close the inspector' }).click();
+  });
+
+  test('a fault falls on the machine under the pointer; Belief shows who has not heard of it @sweep', async () => {
+    // After 40 s, the control plane notices.
+    await pauseRun(page);
+    await dropFault(cluster, 'power-off', machine('worker-57'));
+    await expect(machine('worker-57')).toHaveAttribute('data-state', 'off');
+    await page.keyboard.press('b');
+    await expect(machine('worker-57')).toHaveAttribute('data-state', 'on');
+    await expect(machine('worker-57')).toHaveAttribute('title', /Node Ready/);
+    await page.keyboard.press('b');
+    await expect(machine('worker-57')).toHaveAttribute('data-state', 'off');
+    await resumeRun(page);
+  });
+
+  test('the wheel zooms into a node, where a click selects a Pod @sweep', async () => {
+    await run(cluster, `kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"worker-80"}}'`);
+    await machine('worker-80').hover();
+    await page.mouse.wheel(0, -100);
+    await expect.poll(async () => (await boxOf(machine('worker-80'))).width).toBeGreaterThan(600);
+    await page.getByRole('main').getByRole('button', { name: 'web', exact: true }).click();
+    await expect(title()).toHaveText('web');
+  });
 });

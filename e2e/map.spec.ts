@@ -7,7 +7,6 @@ import {
   dropFault,
   faultChips,
   openCluster,
-  openPaused,
   run,
   RUNNING_PODS,
   showPanel,
@@ -418,28 +417,6 @@ test('Reality shows what runs, although the API has forgotten it; Belief shows t
   await page.getByRole('tab', { name: 'Reality' }).click();
   await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'heal all' }));
   await expect(pod('web')).toHaveCount(0);
-});
-
-test('in a grid of workers, the trail passes behind the cards and its numbers cover no name', async ({ page }) => {
-  const large = await openPaused(page, '#controlPlanes=1&workers=14&placement=in-thread');
-  await run(large, 'kubectl create deployment web --image=nginx --replicas=14');
-  await passTime(page, 3);
-  // Five steps, and then ten of the kubelets.
-  await expect(page.locator('[data-trail] circle')).toHaveCount(15);
-  await page.addStyleTag({ content: '[data-trail] * { pointer-events: visiblePainted }' });
-  const cards = page.locator('[data-size=tile]');
-  await expect(cards).toHaveCount(14);
-  const covered = await cards.evaluateAll((all) => {
-    const isTrailAt = (x: number, y: number) => Boolean(document.elementFromPoint(x, y)?.closest('[data-trail]'));
-    const isCovered = (part: Element) => {
-      const { left, width, top, height } = part.getBoundingClientRect();
-      // A number may touch the left edge of the card, so only the name is checked there.
-      const x = part.matches('b') ? left + 1 : left + width / 2;
-      return Array.from({ length: height - 4 }, (_, i) => top + 2 + i).some((y) => isTrailAt(x, y));
-    };
-    return all.flatMap((card) => [card, ...card.querySelectorAll('b')].filter(isCovered).map((part) => part.tagName));
-  });
-  expect(covered).toEqual([]);
 });
 
 /** A point on a line of the map. */

@@ -117,6 +117,8 @@ export function subjectOf(world: World, target: Target, history?: History): Subj
       const { does = '', code = does } = action === undefined ? {} : sentenceOf(action);
       return { target, title: 'Your command', under: code, icon: 'laptop', leads: false, processes: [] };
     }
+    case 'zone':
+      return { target, title: target.name, under: 'zone', icon: 'worker', leads: false, processes: [] };
     case 'run':
       return { target, title: 'Why?', under: 'questions about this run', icon: 'help', leads: false, processes: [] };
   }

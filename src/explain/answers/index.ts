@@ -53,6 +53,7 @@ function answerByRule(world: World, history: History, subject: Subject, epoch: M
       return answerOfLink(world, target.a, target.b);
     case 'request':
     case 'command':
+    case 'zone':
     case 'run':
       return undefined;
     case 'object': {

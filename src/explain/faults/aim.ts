@@ -24,6 +24,10 @@ export type Aim =
 
 export function aimAt(world: World, { described }: { readonly described: OfferedFault }, target: Target): Aim {
   const { name, label, onMap } = described;
+  if (target.kind === 'zone') {
+    if (name === 'zone-outage' || name === 'power-off') return aimWith(world, () => `zone-outage ${target.name}`);
+    return { reason: `${label} needs ${acceptedBy(described)}, not a whole zone.` };
+  }
   if (target.kind === 'pod' && !onMap.on.includes('pods') && !onMap.on.includes('process')) {
     const instead = onMap.on.includes('machine') && target.host !== '' ? ` Drop it on ${target.host} instead.` : '';
     return { reason: `${label} needs ${acceptedBy(described)}, not a Pod.${instead}` };

@@ -12,6 +12,8 @@ export type Target =
       /** One of its processes, by its name on the machine and as people call it. */
       readonly process?: { readonly name: string; readonly label: string };
     }
+  /** Takes a fault, but can't be selected. */
+  | { readonly kind: 'zone'; readonly name: string }
   | { readonly kind: 'link'; readonly a: string; readonly b: string }
   /** Without a uid: the object that has this key at the shown moment, or had it last. */
   | {
@@ -45,6 +47,8 @@ export function targetName(target: Target): string {
       const name = target.key.slice(target.key.lastIndexOf('/') + 1) || target.uid;
       return target.process ? `${target.process.label} of ${name}` : name;
     }
+    case 'zone':
+      return target.name;
     case 'link':
       return shownNames(`the link between ${target.a} and ${target.b}`);
     case 'object':

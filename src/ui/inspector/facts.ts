@@ -59,6 +59,7 @@ export function factsOf(place: Place, subject: Subject): Fact[] {
       return objectFacts(place, target.key, subject.stored !== undefined);
     case 'request':
     case 'command':
+    case 'zone':
     case 'run':
       return [];
   }

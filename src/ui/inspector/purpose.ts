@@ -20,6 +20,7 @@ export function purposeOf(target: Target, machines: readonly MachineInfo[], kind
       return carriedBy(target, machines);
     case 'request':
     case 'command':
+    case 'zone':
     case 'run':
       return undefined;
     case 'object':

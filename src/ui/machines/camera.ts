@@ -1,5 +1,5 @@
 import { useReactFlow, useStore, useStoreApi } from '@xyflow/react';
-import { useEffect, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useState, type RefObject } from 'react';
 import { shallow } from 'zustand/shallow';
 import { useRun } from '../session/use-run.ts';
 import { targetId } from '../stores/view-store.ts';
@@ -15,21 +15,27 @@ export function moveCamera(move: CameraMove): void {
   act?.(move);
 }
 
+/** The picture that is shown takes the moves. */
+export function useCameraMoves(onMove: (move: CameraMove) => void): void {
+  const move = useEffectEvent(onMove);
+  useEffect(() => {
+    act = (wanted) => move(wanted);
+    return () => void (act = undefined);
+  }, []);
+}
+
 /** The lens moves in steps of this many pixels, so that panning rarely renders the cards again. */
 const STEP = 200;
 
 /** Undefined while the whole map is in view. A change of the window's size shows the whole map again. */
 export function useLens({ width, height }: Size, scale: number): Lens | undefined {
   const { setViewport, getZoom, zoomIn, zoomOut } = useReactFlow();
+  useCameraMoves((move) => void { fit: () => setViewport({ x: 0, y: 0, zoom: 1 }), in: zoomIn, out: zoomOut }[move]());
   useEffect(() => {
-    const fit = (): void => void setViewport({ x: 0, y: 0, zoom: 1 });
-    act = (move) => void { fit, in: zoomIn, out: zoomOut }[move]();
+    const fit = (): void => moveCamera('fit');
     addEventListener('resize', fit);
-    return () => {
-      act = undefined;
-      removeEventListener('resize', fit);
-    };
-  }, [setViewport, zoomIn, zoomOut]);
+    return () => removeEventListener('resize', fit);
+  }, []);
   useEffect(() => {
     if (getZoom() === 1) moveCamera('fit');
   }, [getZoom, width, height]);

@@ -24,7 +24,7 @@ interface Props extends Marks {
   readonly addOns: readonly ShownPod[];
 }
 
-export const MIN_TITLE_FOR_VERSION = 84;
+const MIN_TITLE_FOR_VERSION = 84;
 const MIN_TITLE_FOR_CHIPS = 24;
 const MIN_ROW_FOR_CHIP = 40;
 /** Font sizes, as in the style sheet. */
@@ -37,13 +37,12 @@ export function CardHead({ view, card, look, chips, notesWithout, addOns, ...mar
   const { name: host, shortName = host } = view.machine;
   const stop = useTrailStop('kubelet', [host]);
   const { title, notes: noteLine, size } = card;
-  if (title === undefined) return null;
   const trouble = troubleNote(view);
   if (size !== 'full') {
     const notes = notesWithout([]);
     // A row has one short line, for the most important thing that it can't show.
     const news = trouble ?? notes.find(({ isBad }) => isBad) ?? notes[1] ?? notes[0];
-    const hasRoom = size === 'row' && title.height >= MIN_ROW_FOR_CHIP;
+    const hasRoom = title.height >= MIN_ROW_FOR_CHIP;
     const fitted = fitChips(chips, hasRoom ? title.width : 0, SMALL_CHIP_TEXT).slice(0, 1);
     return (
       <div className={css.title} style={boxStyle(title)}>
@@ -55,9 +54,7 @@ export function CardHead({ view, card, look, chips, notesWithout, addOns, ...mar
         {fitted.map((chip) => (
           <PlacedChip key={chip.id} chip={chip} size={SMALL_CHIP_TEXT} />
         ))}
-        {size === 'row' && news && fitted.length === 0 && (
-          <Notes notes={[news]} room={title.width} size={TEXT.foldedNote} />
-        )}
+        {news && fitted.length === 0 && <Notes notes={[news]} room={title.width} size={TEXT.foldedNote} />}
       </div>
     );
   }

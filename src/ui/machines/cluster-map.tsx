@@ -1,18 +1,19 @@
 import '@xyflow/react/dist/base.css';
 import { ReactFlow, ReactFlowProvider, ViewportPortal } from '@xyflow/react';
-import { useMemo, useRef, type ComponentProps, type ReactNode } from 'react';
+import { Suspense, useMemo, useRef, type ComponentProps, type ReactNode } from 'react';
 import { conditionOf } from '../../api/conditions.ts';
 import { isSystem } from '../../observe/selectors/system-namespaces.ts';
 import { readAs } from '../../observe/store/stored.ts';
 import { useIsFirstScreen } from '../examples/opening.ts';
 import { loadBalancersOf } from '../selectors/load-balancers.ts';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
-import { HEADING, layoutOf, scaleFor, type Layout, type Size } from '../stores/map-layout.ts';
+import { HEADING, isLarge, layoutOf, scaleFor, type Layout, type Size } from '../stores/map-layout.ts';
+import { late } from '../widgets/boundary.tsx';
 import { useLayout as usePageLayout } from '../widgets/panes/frame-store.ts';
 import { isPhoneNow } from '../widgets/panes/phone.ts';
 import { moveCamera, useLens, usePaneSize } from './camera.ts';
 import { Consequence } from './consequence.tsx';
-import { useMapKeys } from './map-keys.ts';
+import { ARROW_KEY_ROLE, useMapKeys } from './map-keys.ts';
 import css from './map.module.css';
 import { Scene } from './scene.tsx';
 import { useShownMap, type Shown } from './shown-map.ts';
@@ -22,17 +23,22 @@ const MIN_WIDE = 640;
 /** So it does in a narrower pane of the phone layout, beside a lesson or the inspector. */
 const MIN_WIDE_PANE = 480;
 
-/** Screen readers pass the arrow keys on inside a toolbar. For Orca, React Flow's `application` role isn't enough. */
-const ARROW_KEY_ROLE = { role: 'toolbar', 'aria-label': 'machines', 'aria-orientation': 'vertical' } as const;
+const ZoneMap = late(async () => (await import('./zones/zone-map.tsx')).ZoneMap);
 
 /** The Machines view. */
 export function ClusterMap({ tools }: { readonly tools: ReactNode }): ReactNode {
   const pane = useRef<HTMLElement>(null);
   const size = usePaneSize(pane);
+  const showsZones = useRunState(({ machines, isSnapshot }) => isSnapshot || isLarge(machines));
   useMapKeys(pane);
   return (
     <main ref={pane} className={css.map} aria-label="map of the cluster">
-      {size && (
+      {size && showsZones && (
+        <Suspense>
+          <ZoneMap size={size} tools={tools} />
+        </Suspense>
+      )}
+      {size && !showsZones && (
         <FittedMap
           size={size}
           isUpright={innerWidth < MIN_WIDE || (isPhoneNow() && size.width < MIN_WIDE_PANE)}

@@ -3,7 +3,7 @@ import { memo, useMemo, type CSSProperties, type ReactNode } from 'react';
 import { reachOf, type Quorum } from '../../observe/diagnosis/reach.ts';
 import { ComponentIcon, Crown, Icon } from '../base/icons.tsx';
 import { useVeil } from '../stores/guide.ts';
-import { etcdHosts, LABELS, type Layout, type Place, type Row } from '../stores/map-layout.ts';
+import { etcdHosts, LABELS, zonesIn, type Layout, type Place, type Row } from '../stores/map-layout.ts';
 import type { TraceState } from '../stores/trace-store.ts';
 import { AddOns, byImportance, MoreAddOns, nameWidth } from './add-ons.tsx';
 import { faultIconsOf } from './chips.tsx';
@@ -124,7 +124,7 @@ export const Column = memo(function Column(props: ColumnProps) {
         {prefix !== '' && <small>{textWidth(prefix, 10) <= place.width - 4 && prefix}</small>}
         {shortName}
       </b>
-      {layout.bands.length > 0 && <small title={zone}>zone {zone?.at(-1)}</small>}
+      {zonesIn(layout.machines).length > 1 && <small title={zone}>zone {zone?.at(-1)}</small>}
       {rows.map(({ program, y }) => {
         const part = parts[program];
         if (part === undefined || (program === 'etcd' && !runsEtcd)) return null;

@@ -12,11 +12,9 @@ const ARROW_UP = 'm-3.5 5l3.5-4l3.5 4';
 const cross = ({ x, y }: Point): string => `M${x - 4} ${y - 4}l8 8m0-8l-8 8`;
 
 export const OuterLanes = memo(function OuterLanes({ layout, lanes }: { layout: Layout; lanes: readonly OuterLane[] }) {
-  // Tiles show their traffic by their own edges.
-  const drawn = lanes.filter(({ isPodNetwork }) => !isPodNetwork || layout.columns === 1);
   return (
     <svg className={css.lines} aria-hidden="true">
-      {drawn.map(({ from, to, width, isFailing, isPodNetwork }) => {
+      {lanes.map(({ from, to, width, isFailing, isPodNetwork }) => {
         const path = routeOf(layout, from, to, isFailing ? 'failing' : 'data');
         if (path === undefined) return null;
         const middle = isFailing && !isPodNetwork && pointAlong([path], pathLength(path) - 24);
@@ -46,7 +44,6 @@ interface CardProps {
 
 export function CardLanes({ card, outer, size, magnified, grid, traffic }: CardProps): ReactNode {
   const { rules } = card;
-  if (rules === undefined) return null;
   // A Pod in an upper row is reached through the gap beside it.
   const aside = grid.hasNames ? 2.5 : 1;
   const rulesRight = rules.x + rules.width;

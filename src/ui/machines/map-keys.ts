@@ -10,8 +10,12 @@ import css from './map.module.css';
 type Item = HTMLElement | SVGElement;
 type Steps = Readonly<Record<string, number>>;
 
-const ITEMS = `.${css.scene} :is([data-target], button, [tabindex])`;
-const MACHINE = '[data-target^="machine:"]';
+/** Screen readers pass the arrow keys on inside a toolbar. For Orca, React Flow's `application` role isn't enough. */
+export const ARROW_KEY_ROLE = { role: 'toolbar', 'aria-label': 'machines', 'aria-orientation': 'vertical' } as const;
+
+const ITEMS = `.${css.scene} :is([data-target], button, [tabindex]):not([data-tab-stop])`;
+/** A zone has a row of its own, as a machine has. */
+const MACHINE = '[data-target^="machine:"], [data-target^="zone:"]';
 const MACHINE_STEPS: Steps = { ArrowDown: 1, ArrowUp: -1, PageDown: 10, PageUp: -10, End: Infinity, Home: -Infinity };
 const PART_STEPS: Steps = { ArrowRight: 1, ArrowLeft: -1 };
 const HELP = 'Down and Up Arrow move between machines, Right and Left Arrow through their parts. Enter selects.';
@@ -67,8 +71,7 @@ export function useMapKeys(pane: RefObject<HTMLElement | null>): void {
       const rows = rowsOf(map);
       const own = rows.filter((row) => row.includes(from));
       const row = own.find(([first]) => first === machine) ?? own[0] ?? [];
-      // A tile shows its parts only after Enter has opened it.
-      const step = MACHINE_STEPS[key] ?? (from.matches('[data-size="tile"]') ? PART_STEPS[key] : undefined);
+      const step = MACHINE_STEPS[key];
       if (step !== undefined) return nearest(rows, rows.indexOf(row) + step)?.[0];
       return nearest(row, row.indexOf(from) + (PART_STEPS[key] ?? 0));
     };

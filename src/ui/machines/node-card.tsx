@@ -5,7 +5,7 @@ import { ComponentIcon, Icon, type IconName } from '../base/icons.tsx';
 import type { ShownPod } from '../selectors/pod-status.ts';
 import { cardLayoutOf } from '../stores/card-layout.ts';
 import type { Box } from '../stores/map-layout.ts';
-import { CardHead, MIN_TITLE_FOR_VERSION } from './card-head.tsx';
+import { CardHead } from './card-head.tsx';
 import { notesOf } from './card-notes.ts';
 import type { MapChip } from './chip-places.ts';
 import { Heartbeat } from './heartbeat.tsx';
@@ -48,7 +48,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
   const isAddOn = ({ namespace, uid }: ShownPod): boolean =>
     isSystem(namespace) && !traffic?.served.pods.includes(uid) && !traffic?.failing.pods.includes(uid);
   const pods = view.pods.filter((pod) => !isAddOn(pod));
-  const grid = podGridOf(pods, card.pods, card.size !== 'tile', look.largeFont);
+  const grid = podGridOf(pods, card.pods, look.largeFont);
   const part = (program: string, place: Box | undefined, more?: ReactNode): ReactNode => {
     const own = view.parts[program];
     if (own === undefined || place === undefined) return null;
@@ -62,7 +62,6 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
       </button>
     );
   };
-  const fitsVersion = (card.title?.width ?? 0) >= MIN_TITLE_FOR_VERSION;
   const summary = [host, view.trouble ?? [], notesWithout([]).map(({ texts }) => texts[0])].flat().join('\n');
   // Without a quorum no heartbeat is stored, which is no fault of the node.
   const isMute = view.isSilent === true && view.parts['kubelet']?.connection?.state !== 'up';
@@ -88,9 +87,7 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
         <i className={css.uplink} style={{ top: card.kubelet.y + card.kubelet.height / 2, width: card.kubelet.x }} />
       )}
       {part('kubelet', card.kubelet, view.node && !view.isBare && <Heartbeat host={host} />)}
-      {card.runtime && (
-        <div className={css.runtime} style={boxStyle(card.runtime)} data-runs={view.parts['containerd']?.state} />
-      )}
+      <div className={css.runtime} style={boxStyle(card.runtime)} data-runs={view.parts['containerd']?.state} />
       {card.runtimeLabel &&
         part(
           'containerd',
@@ -103,11 +100,8 @@ export const NodeCard = memo(function NodeCard(props: Props): ReactNode {
         )}
       {traffic && <CardLanes card={card} outer={cardLayoutOf(box)} {...{ size, magnified, grid, traffic }} />}
       <PodSquares grid={grid} host={host} look={look} held={traffic?.held} {...marks} />
-      {!fitsVersion && view.parts['kubelet']?.version?.isNewest && <i className={css.upgraded} />}
       {part('kube-proxy', card.proxy)}
-      {card.rules && view.hasRules && (
-        <Rules box={card.rules} writer={card.proxy} deadEnds={traffic?.deadEnds.length ?? 0} />
-      )}
+      {view.hasRules && <Rules box={card.rules} writer={card.proxy} deadEnds={traffic?.deadEnds.length ?? 0} />}
     </div>
   );
 });

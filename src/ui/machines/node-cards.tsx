@@ -4,8 +4,8 @@ import { thousands } from '../../observe/selectors/time-text.ts';
 import { countStatuses } from '../selectors/pod-status.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { useView } from '../session/use-run.ts';
-import { cardLayoutOf, OPEN_CARD } from '../stores/card-layout.ts';
-import { overlaps, type Box, type Layout, type Place } from '../stores/map-layout.ts';
+import { cardLayoutOf, OPEN_HEIGHT } from '../stores/card-layout.ts';
+import { overlaps, type Box, type Layout, type MachineInfo, type Place } from '../stores/map-layout.ts';
 import type { MapChip } from './chip-places.ts';
 import type { MapView } from './map-view.ts';
 import type { Marks } from './marks.ts';
@@ -34,8 +34,15 @@ interface Props {
 export function NodeCards(props: Props): ReactNode {
   const { layout, view, look, traffic, chips, lens, showsCapacity, believer, marksOf } = props;
   const cards = [...layout.cards.values()];
-  const opened = useOpened(layout);
-  const summary = useMemo(() => summaryOf(layout, view), [layout, view]);
+  const opened = useOpened();
+  const summary = useMemo(
+    () =>
+      summaryOf(
+        [...layout.cards.values()].map(({ machine }) => machine),
+        view,
+      ),
+    [layout, view],
+  );
   return (
     <div role="group" aria-label={summary}>
       {cards.map((place) => {
@@ -65,8 +72,8 @@ export function NodeCards(props: Props): ReactNode {
 }
 
 /** The picture in words. */
-function summaryOf({ cards }: Layout, view: MapView): string {
-  const nodes = [...cards.keys()].flatMap((host) => view.get(host) ?? []);
+export function summaryOf(machines: readonly MachineInfo[], view: MapView): string {
+  const nodes = machines.flatMap(({ name }) => view.get(name) ?? []);
   const off = nodes.filter(({ state }) => state === 'off').length;
   const statuses = countStatuses(
     nodes.flatMap(({ pods }) => pods),
@@ -77,21 +84,17 @@ function summaryOf({ cards }: Layout, view: MapView): string {
 }
 
 /** A card opens with the selection of its machine, and stays open while the user selects parts of it. */
-function useOpened({ cards }: Layout): string | undefined {
+function useOpened(): string | undefined {
   const selected = useView((view) => view.selected);
   const [last, setLast] = useState<string>();
   const host = selected !== undefined && 'host' in selected ? selected.host : undefined;
-  const card = cards.get(host ?? '');
-  const isFolded = selected?.kind === 'component' && card !== undefined && cardLayoutOf(card).size === 'tile';
-  const opened = selected?.kind === 'machine' || isFolded || host === last ? host : undefined;
+  const opened = selected?.kind === 'machine' || host === last ? host : undefined;
   if (opened !== last) setLast(opened);
   return opened;
 }
 
 /** Around the folded card, but inside the area of the cards. */
-function openBox({ nodes, columns }: Layout, place: Place, magnified: number): Box {
-  const width = columns === 1 ? place.width : Math.min(nodes.width, OPEN_CARD.width / magnified);
-  const height = OPEN_CARD.height / magnified;
-  const x = Math.min(place.x, nodes.x + nodes.width - width);
-  return { x, y: Math.min(place.y, nodes.y + nodes.height - height), width, height };
+function openBox({ nodes }: Layout, place: Place, magnified: number): Box {
+  const height = OPEN_HEIGHT / magnified;
+  return { ...place, y: Math.min(place.y, nodes.y + nodes.height - height), height };
 }

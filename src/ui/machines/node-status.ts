@@ -18,9 +18,12 @@ export interface NodeView {
   readonly isFailing: boolean;
   /** As in `kubectl get nodes`. */
   readonly status: string;
+  readonly isCordoned: boolean;
   readonly taints: readonly string[];
-  /** Millicores and bytes. */
-  readonly requested: Readonly<Record<'cpu' | 'memory', { readonly amount: number; readonly allocatable: number }>>;
+  /** Millicores, bytes and devices. */
+  readonly requested: Readonly<
+    Record<'cpu' | 'memory' | 'gpu', { readonly amount: number; readonly allocatable: number }>
+  >;
 }
 
 /** The status already tells that these keep new Pods away. Their NoExecute twins matter, because they evict. */
@@ -39,17 +42,21 @@ export function nodeViewOf(
   const requests = pods.map(({ key }) => requestsOf(world.pods.get(key)));
   const sum = (resource: string): number => requests.reduce((total, own) => total + (own[resource] ?? 0), 0);
   const { cpu = '0', memory = '0' } = status?.allocatable ?? {};
+  const [gpu = '', gpus = '0'] =
+    Object.entries(status?.allocatable ?? {}).find(([name]) => name.endsWith('/gpu')) ?? [];
   return {
     name: nameIn(stored.key),
     isReady,
     isFailing: !isReady && !lacksNetwork,
     status: `${isReady ? 'Ready' : 'NotReady'}${spec?.unschedulable === true ? ', cordoned' : ''}`,
+    isCordoned: spec?.unschedulable === true,
     taints: (spec?.taints ?? [])
       .filter(({ key, effect }) => effect === 'NoExecute' || !TOLD.includes(key))
       .map((taint) => formatTaint(taint).replace(/^[^/]*\bkubernetes\.io\//, '')),
     requested: {
       cpu: { amount: sum('cpu'), allocatable: quantityMilliValue(cpu) },
       memory: { amount: sum('memory'), allocatable: quantityValue(memory) },
+      gpu: { amount: sum(gpu), allocatable: quantityValue(gpus) },
     },
   };
 }

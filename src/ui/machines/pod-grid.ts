@@ -26,7 +26,7 @@ const TILE_GAP = 5;
 const MIN_STACKED_TILE = 24;
 
 /** Pods stand in reading order, oldest first, however many rows they need. */
-export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = true, largeFont?: number): PodGrid {
+export function podGridOf(pods: readonly ShownPod[], area: Box, largeFont?: number): PodGrid {
   const place = (columns: number, width: number, height: number, gap: number, lift = 0): PodPlace[] =>
     pods.map((pod, i) => {
       const rowsBelow = Math.ceil(pods.length / columns) - 1 - Math.floor(i / columns);
@@ -35,7 +35,7 @@ export function podGridOf(pods: readonly ShownPod[], area: Box, mayHaveNames = t
       return { pod, x, y, width, height, isOnLane: i + columns >= pods.length };
     });
   const tiles: (Size & { columns: number })[] = [];
-  for (let rows = 1; mayHaveNames && rows <= pods.length; rows++) {
+  for (let rows = 1; rows <= pods.length; rows++) {
     const height = Math.min(TILE.height, Math.floor((area.height + TILE_GAP) / rows) - TILE_GAP);
     if (height < (rows === 1 ? MIN_TILE.height : MIN_STACKED_TILE)) break;
     const columns = Math.ceil(pods.length / rows);

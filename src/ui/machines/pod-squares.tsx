@@ -25,6 +25,12 @@ export interface PodLook {
   readonly stale?: ReadonlySet<string> | undefined;
   /** In Present: the size of names, in map units. */
   readonly largeFont?: number | undefined;
+  /** In a large cluster, a Pod has the colour of its group instead of its revision's. */
+  readonly colourOf?: (pod: ShownPod) => number;
+  readonly groupOf?: (pod: ShownPod) => string;
+  /** Set during a search. The other Pods fade. */
+  readonly isFound?: (pod: ShownPod) => boolean;
+  readonly minTarget?: number;
 }
 
 interface Props extends Marks {
@@ -45,7 +51,7 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
   const { world } = run.trace.getState().model;
   const { places, caption, hasNames } = grid;
   if (places[0] === undefined) return null;
-  if (places[0].width < MIN_TARGET) return <Specks places={places} chosen={look.chosen} />;
+  if (places[0].width < (look.minTarget ?? MIN_TARGET)) return <Specks places={places} look={look} />;
   const pods = places.map(({ pod }) => pod);
   return (
     <div translate="no" className={css.pods}>
@@ -66,7 +72,9 @@ export function PodSquares({ grid, host, look, held, selected, aimed }: Props): 
               largeFont={look.largeFont}
               words={look.words}
               hold={held?.[uid]}
-              colour={colourOf(world, revision)}
+              colour={look.colourOf?.(place.pod) ?? colourOf(world, revision)}
+              group={look.groupOf?.(place.pod)}
+              isFound={look.isFound?.(place.pod)}
               frame={aimed === id ? 'aimed' : selected === id ? 'wide' : look.chosen.has(uid) ? 'thin' : 'none'}
               isStale={look.stale?.has(uid) === true}
             />
@@ -95,6 +103,8 @@ interface SquareProps {
   readonly words: PodMarks;
   readonly hold: string | undefined;
   readonly colour: number;
+  readonly group: string | undefined;
+  readonly isFound: boolean | undefined;
   /** `thin`: it belongs to the selected workload. */
   readonly frame: 'aimed' | 'wide' | 'thin' | 'none';
   readonly isStale: boolean;
@@ -104,25 +114,17 @@ interface SquareProps {
 function looksSame(a: SquareProps, b: SquareProps): boolean {
   const lookOf = ({ place: { pod, x, y, width, height }, hold, colour, frame, isStale }: SquareProps): string =>
     [pod.key, pod.shape, pod.status, pod.old, pod.standIn, x, y, width, height, hold, colour, frame, isStale].join();
-  return a.words === b.words && a.largeFont === b.largeFont && lookOf(a) === lookOf(b);
+  const isInSameGroup = a.group === b.group && a.isFound === b.isFound;
+  return isInSameGroup && a.words === b.words && a.largeFont === b.largeFont && lookOf(a) === lookOf(b);
 }
 
-const Square = memo(function Square({
-  place,
-  largeFont,
-  host,
-  hasName,
-  words,
-  hold: shortage,
-  colour,
-  frame,
-  isStale,
-}: SquareProps) {
+const Square = memo(function Square(props: SquareProps) {
+  const { place, largeFont, host, hasName, words, hold: shortage, colour, group, isFound, frame, isStale } = props;
   const { pod, x, y, width, height } = place;
   const marks = marksOnPods(useFaultMarks(), [pod.uid]);
   const hold = markWords(marks) || shortage;
   const lines = hasName ? podLines(place, words, hold, largeFont) : [];
-  const title = podTitle(pod, words, hold);
+  const title = podTitle(pod, words, hold) + (group === undefined ? '' : `, in ${group}`);
   // Voice control finds a Pod by its visible text. If that is shortened, the full name becomes the description.
   const visible = lines.map(({ text }) => text).join(' ');
   const isShortened = !title.replace(':', '').includes(visible);
@@ -133,6 +135,7 @@ const Square = memo(function Square({
       transform={`translate(${x} ${y})`}
       className={css.pod}
       data-frame={frame}
+      data-found={isFound}
       data-answering={isAnswering || undefined}
       role="button"
       tabIndex={-1}
@@ -195,23 +198,26 @@ function FaultIcon({
   );
 }
 
-/** Pods of a few pixels: one path for each colour. */
-function Specks({ places, chosen }: Pick<PodGrid, 'places'> & Pick<PodLook, 'chosen'>): ReactNode {
+/** Pods of a few pixels: one path for each colour. Those that aren't running are hollow. */
+function Specks({ places, look }: Pick<PodGrid, 'places'> & { readonly look: PodLook }): ReactNode {
   const { world } = useRun().trace.getState().model;
-  const colourFor = ({ uid, shape, revision }: ShownPod): string => {
-    if (chosen.has(uid)) return 'accent';
-    if (shape === 'running') return `app-${colourOf(world, revision)}`;
-    return shape === 'crash' || shape === 'pull' ? 'fault-mark' : 'line-strong';
+  const colourFor = (pod: ShownPod): string => {
+    if (look.isFound?.(pod) === false) return 'color-mix(in srgb, var(--ink) 10%, transparent)';
+    if (look.chosen.has(pod.uid)) return 'var(--accent)';
+    if (pod.shape === 'crash' || pod.shape === 'pull') return 'var(--fault-mark)';
+    return `var(--pod-off, var(--app-${look.colourOf?.(pod) ?? colourOf(world, pod.revision)}))`;
   };
   const paths = new Map<string, string>();
   for (const { pod, x, y, width } of places) {
     const colour = colourFor(pod);
-    paths.set(colour, `${paths.get(colour) ?? ''}M${x} ${y}h${width}v${width}h${-width}z`);
+    const inner = pod.shape === 'running' ? 0 : Math.max(width - 2, width / 2);
+    const hole = `m${(width - inner) / 2} ${(width - inner) / 2}v${inner}h${inner}v${-inner}z`;
+    paths.set(colour, `${paths.get(colour) ?? ''}M${x} ${y}h${width}v${width}h${-width}z${inner > 0 ? hole : ''}`);
   }
   return (
     <svg className={css.pods} aria-hidden="true">
       {[...paths].map(([colour, d]) => (
-        <path key={colour} d={d} fill={`var(--${colour})`} />
+        <path key={colour} d={d} style={{ fill: colour }} />
       ))}
     </svg>
   );

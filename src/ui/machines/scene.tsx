@@ -44,6 +44,8 @@ interface Props {
   readonly scale: number;
   readonly lens?: Lens | undefined;
   readonly showsCapacity: boolean;
+  /** It is the unfolded part of the picture for many machines, which draws the rest and handles the clicks. */
+  readonly isControlPlaneOnly?: boolean;
 }
 
 const TrailLines = late(async () => (await import('./trail-lines.tsx')).TrailLines);
@@ -51,7 +53,8 @@ const TrailLines = late(async () => (await import('./trail-lines.tsx')).TrailLin
 const idOf = (target: Target | undefined): string => (target === undefined ? '' : targetId(target));
 
 /** Everything on the map, from the lowest layer to the highest. */
-export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, showsCapacity }: Props): ReactNode {
+export function Scene({ layout, shown, scale, lens, showsCapacity, isControlPlaneOnly }: Props): ReactNode {
+  const { view, waiting, stale } = shown;
   const selected = useView((state) => state.selected);
   const aimed = useView((state) => state.drag?.over);
   const pulled = useView((state) => state.pull?.host);
@@ -78,13 +81,9 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
     [isBelief, isVeiled],
   );
   const traffic = useDerived(readTraffic, ['faults']);
-  const marksOf = (host: string): Marks => {
-    const own = (target: Target | undefined): string =>
-      target && 'host' in target && target.host === host ? idOf(target) : '';
-    return { selected: own(selected), aimed: own(aimed) };
-  };
+  const marksOf = useMarksOf();
   const { table, nodes, entrance, options, places, width, height } = layout;
-  const readLinks = useMemo(() => stable((shown: MapView) => usedLinks(layout.machines, shown)), [layout]);
+  const readLinks = useMemo(() => stable((own: MapView) => usedLinks(layout.machines, own)), [layout]);
   const links = useMemo(() => readLinks(view), [readLinks, view]);
   const [trail, setTrail] = useState<readonly TrailStop[]>([]);
   const showsTrail = !useIsUntouched() && !isFollowing && !isBelief && veil !== 'prediction' && !isVeiled;
@@ -98,7 +97,7 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
       className={css.scene}
       style={{ width, height, scale, ...(largeFont && { '--large-font': `${largeFont}px` }) }}
       data-belief={isBelief || undefined}
-      {...handlers}
+      {...(!isControlPlaneOnly && handlers)}
     >
       <h2 className={css.heading} style={{ left: table.x, top: table.y - HEADING }}>
         Control plane
@@ -129,10 +128,12 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
           style={{ left: chip.x, top: table.y - HEADING + 2 }}
         />
       ))}
-      <h2 className={css.heading} style={{ left: nodes.x, top: nodes.y - HEADING }}>
-        {table.columns.some(({ machine }) => layout.cards.has(machine.name)) ? 'Nodes' : 'Workers'}
-      </h2>
-      {!options.isUpright && (
+      {!isControlPlaneOnly && (
+        <h2 className={css.heading} style={{ left: nodes.x, top: nodes.y - HEADING }}>
+          {table.columns.some(({ machine }) => layout.cards.has(machine.name)) ? 'Nodes' : 'Workers'}
+        </h2>
+      )}
+      {!isControlPlaneOnly && !options.isUpright && (
         <h2 className={css.heading} style={{ left: entrance.x, top: 0 }}>
           Outside
         </h2>
@@ -152,7 +153,9 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
       )}
       {!isFollowing && <Packets layout={layout} />}
       <TrailContext value={trail}>
-        <NodeCards {...{ layout, view, look, traffic, chips, lens, showsCapacity, believer, marksOf }} />
+        {!isControlPlaneOnly && (
+          <NodeCards {...{ layout, view, look, traffic, chips, lens, showsCapacity, believer, marksOf }} />
+        )}
       </TrailContext>
       {layout.machines.map(({ name: host, role }) => {
         const [own, box] = [view.get(host), places.get(host)];
@@ -173,19 +176,31 @@ export function Scene({ layout, shown: { view, waiting, stale }, scale, lens, sh
         );
       })}
       {cloud && options.hasLoadBalancer && <Site view={cloud} box={entrance} role="entrance" {...marksOf('cloud')} />}
-      {!isBelief && (
+      {!isBelief && !isControlPlaneOnly && (
         <div className={`nopan ${css.pile}`} style={boxStyle(layout.pile)}>
           <Pile />
         </div>
       )}
-      <WaitingPods scale={scale} pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
-      <FollowOverlay layout={layout} />
+      {!isControlPlaneOnly && (
+        <WaitingPods scale={scale} pods={waiting} box={layout.pending} look={look} {...marksOf('')} />
+      )}
+      {!isControlPlaneOnly && <FollowOverlay layout={layout} />}
     </div>
   );
 }
 
+export function useMarksOf(): (host: string) => Marks {
+  const selected = useView((state) => state.selected);
+  const aimed = useView((state) => state.drag?.over);
+  return (host) => {
+    const own = (target: Target | undefined): string =>
+      target && 'host' in target && target.host === host ? idOf(target) : '';
+    return { selected: own(selected), aimed: own(aimed) };
+  };
+}
+
 /** Clicks, keys and drags on all targets of the map. With `prefersMachines`, a tap anywhere on a worker selects the worker first. */
-function useTargets(prefersMachines: boolean) {
+export function useTargets(prefersMachines: boolean) {
   const run = useRun();
   const { view } = run;
   const select = ({ target: element, type }: SyntheticEvent): void => {
@@ -195,7 +210,7 @@ function useTargets(prefersMachines: boolean) {
     if (prefersMachines && type === 'click' && card !== null) view.getState().select(targetAt(card));
     else if (target?.kind === 'machine' && isRules)
       view.getState().select({ ...target, kind: 'component', program: 'kube-proxy' });
-    else if (target !== undefined) view.getState().select(target);
+    else if (target !== undefined && target.kind !== 'zone') view.getState().select(target);
   };
   const isTarget = ({ target }: SyntheticEvent): boolean =>
     target instanceof Element && target.hasAttribute('data-target');

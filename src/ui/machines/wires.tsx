@@ -40,15 +40,12 @@ function laneOf(left: Role | undefined, right: Role | undefined): Lane {
 }
 
 /** Of the links in use, these always have a line. The others get one while they are selected or cut by themselves. */
-function isUsual({ places, cards, options, table, columns, nodes }: Layout, { a, b }: Link): boolean {
+function isUsual({ places, options, table }: Layout, { a, b }: Link): boolean {
   const [left, right] = [places.get(a), places.get(b)];
   if (left === undefined || right === undefined) return false;
-  if (laneOf(left.machine.role, right.machine.role) === 'data') {
-    const card = cards.get(a) ?? left;
-    const isFirst = columns === 1 || card.x < nodes.x + card.width;
-    return isFirst && right.machine.role === (options.hasLoadBalancer ? 'cloud' : 'internet');
-  }
-  if (right.machine.role === 'worker') return right.x + right.width * 1.5 > nodes.x + nodes.width;
+  if (laneOf(left.machine.role, right.machine.role) === 'data')
+    return right.machine.role === (options.hasLoadBalancer ? 'cloud' : 'internet');
+  if (right.machine.role === 'worker') return true;
   const members = table.columns.filter(({ machine }) => machine.role === left.machine.role);
   return !members.includes(right) || members.indexOf(right) - members.indexOf(left) <= 2;
 }
@@ -81,9 +78,6 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, links, disturbe
       usual.has(link) ||
       isAmong(disturbed, link) ||
       selected === `link:${link.a}|${link.b}` ||
-      (link.state !== undefined &&
-        selected === `machine:${link.b}` &&
-        layout.places.get(link.b)?.machine.role === 'worker') ||
       (selected === `component:${link.a}/etcd` &&
         link.state !== undefined &&
         layout.table.columns.some(({ machine }) => machine.name === link.b)) ||
@@ -127,7 +121,7 @@ export const Wires = memo(function Wires({ layout, cuts, pulled, links, disturbe
             key={`${a}|${b}`}
             className={css.hit}
             d={roundedPath(own)}
-            tabIndex={layout.columns === 1 ? 0 : -1}
+            tabIndex={0}
             role="button"
             aria-label={`link between ${nameOf(a)} and ${nameOf(b)}${cutOf({ a, b }) ? ', cut' : ''}`}
             {...targetProps(`link:${a}|${b}`, marks)}

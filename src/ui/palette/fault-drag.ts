@@ -171,6 +171,8 @@ export function readTarget(element: HTMLElement | SVGElement): Target | undefine
       const [host = '', program = ''] = rest.split('/');
       return { kind: 'component', host, program };
     }
+    case 'zone':
+      return { kind: 'zone', name: rest };
     case 'link': {
       const [a = '', b = ''] = rest.split('|');
       return { kind: 'link', a, b };

@@ -150,7 +150,6 @@ function betweenMembers(layout: Layout, a: Place, b: Place): Point[] {
   ];
 }
 
-/** In a grid, the line passes behind the tiles before this one. */
 function fromTrunk({ toTrunk, nodes, bands }: Layout, card: Place): Point[] {
   const { size, kubelet } = cardLayoutOf(card);
   const y = size === 'full' && kubelet ? card.y + centreOf(kubelet).y : centreOf(card).y;

@@ -24,6 +24,8 @@ export interface RunState {
   readonly hasCluster: boolean;
   /** The cluster starts with a cloud controller manager. */
   readonly hasCloud: boolean;
+  /** The cluster was restored from a snapshot of a real one. */
+  readonly isSnapshot: boolean;
   readonly session?: Session | undefined;
   /** A replay brings this branch to its moment. Actions wait for it. */
   readonly arriving?: Arriving | undefined;
@@ -83,6 +85,7 @@ export function createRunState({ topology, recording }: OpenOptions): StoreApi<R
     isEmptyStart: parsed.empty === true,
     hasCluster: parsed.empty !== true,
     hasCloud: parsed.cloud,
+    isSnapshot: parsed.snapshot !== undefined,
     replaying: recording !== undefined,
     skipping: false,
     pileEmptyings: [],

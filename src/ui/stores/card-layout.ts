@@ -1,21 +1,21 @@
 // The inside of a node's card, from left to right: the kubelet, the runtime with its Pods, and the iptables rules.
 import type { Box, Size } from './map-layout.ts';
 
-/** `full` shows everything. A `row` has the name beside the parts. A `tile` has only the name and the Pods. */
-export type CardSize = 'full' | 'row' | 'tile';
+/** `full` shows everything. A `row` has the name beside the parts. */
+export type CardSize = 'full' | 'row';
 
 /** A part without a box is folded. */
 export interface CardLayout {
   readonly size: CardSize;
-  readonly title?: Box | undefined;
+  readonly title: Box;
   /** A line for the status, taints and capacity, kept free so that nothing moves. Without it, they follow the title. */
   readonly notes?: Box | undefined;
   readonly kubelet?: Box | undefined;
-  readonly runtime?: Box;
+  readonly runtime: Box;
   readonly runtimeLabel?: Box | undefined;
   readonly pods: Box;
   readonly proxy?: Box | undefined;
-  readonly rules?: Box;
+  readonly rules: Box;
   /** The heights at which traffic enters the card, passes below the Pods, and fails. */
   readonly port: number;
   readonly lane: number;
@@ -29,13 +29,11 @@ const RUNTIME_LABEL = 56;
 const TITLE_END = 27;
 /** The title and the notes. */
 const TALL_HEAD = 42;
-const MIN_WIDTH = 270;
 const MIN_FULL_HEIGHT = 50;
-/** A folded card opens to this size when it is selected. */
-export const OPEN_CARD: Size = { width: 440, height: 124 };
+/** A folded card opens to this height when it is selected. */
+export const OPEN_HEIGHT = 124;
 
 export function cardLayoutOf({ width, height }: Size): CardLayout {
-  if (width < MIN_WIDTH || height < 24) return tileLayout(width, height);
   const isFull = height >= MIN_FULL_HEIGHT;
   const isTall = height >= 88;
   const bottom = height - (height >= 64 ? 5 : 2);
@@ -87,12 +85,4 @@ export function cardLayoutOf({ width, height }: Size): CardLayout {
     lane,
     failingLane: lane + (height >= 64 ? 5 : 3),
   };
-}
-
-function tileLayout(width: number, height: number): CardLayout {
-  const title = width >= 58 && height >= 24 ? { x: 4, y: 1, width: width - 8, height: 14 } : undefined;
-  const inset = height >= 16 ? 3 : 1;
-  const top = title ? 16 : inset;
-  const pods = { x: inset, y: top, width: width - 2 * inset, height: height - top - inset };
-  return { size: 'tile', title, pods, port: height / 2, lane: height / 2, failingLane: height / 2 };
 }

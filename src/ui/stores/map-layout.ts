@@ -1,4 +1,6 @@
 // Where the map puts each part, in map units. The layout depends only on the machines and the options, so nothing moves by itself.
+import { groupBy } from '../../lib/group-by.ts';
+
 export type Role =
   'laptop' | 'door' | 'etcd' | 'control-plane' | 'balancer' | 'worker' | 'internet' | 'registry' | 'cloud';
 
@@ -76,8 +78,6 @@ export interface Layout extends Size {
   /** The area of the cards. */
   readonly nodes: Box;
   readonly cards: ReadonlyMap<string, Place>;
-  /** Of cards. With more than one, the cards are tiles. */
-  readonly columns: number;
   /** Empty unless the machines are in several zones. */
   readonly bands: readonly (Box & { readonly name: string })[];
   readonly entrance: Box;
@@ -119,6 +119,8 @@ const FAN = 56;
 const MIN_HEIGHT = 244;
 const MIN_ROW = 28;
 const UPRIGHT_WIDTH = 374;
+/** A larger cluster is drawn by zone (`machines/zones`). */
+const MAX_CARDS = 12;
 
 /** One or two cards would be mostly empty if they filled a high pane. */
 const maxCardHeight = (count: number): number => (count > 2 ? 280 : 200);
@@ -131,6 +133,8 @@ export const overlaps = (a: Box, b: Box): boolean =>
 const withRole = (machines: Group, role: Role): MachineInfo[] => machines.filter((machine) => machine.role === role);
 
 export const runsApps = ({ role, isWorkerToo }: MachineInfo): boolean => role === 'worker' || isWorkerToo === true;
+
+export const isLarge = (machines: Group): boolean => rowCount(machines) > MAX_CARDS;
 
 /** The machines that can join the cluster. */
 export const nodeNames = (machines: Group): string[] =>
@@ -153,15 +157,16 @@ function columnStep(machines: Group, isUpright: boolean): number {
 }
 
 /**
- * Pixels per map unit in a pane of this size. Text grows where there is room, and shrinks only if the narrowest layout doesn't fit. The
- * number of workers plays no part, because their cards fold instead.
+ * Pixels per map unit in a pane of this size. Text grows where there is room, and shrinks only if the narrowest layout doesn't fit. Cards
+ * fold to rows before that.
  */
 export function scaleFor(machines: Group, pane: Size, isUpright: boolean): number {
   const table = MARGIN + LABELS + tableMachines(machines).length * columnStep(machines, isUpright);
   if (isUpright) return Math.min(1.25, pane.width / Math.max(UPRIGHT_WIDTH, table + MARGIN));
   const minWidth = table + MIDDLE + MIN_CARD + FAN + SITE + MARGIN;
+  const minHeight = Math.max(MIN_HEIGHT, HEADING + rowCount(machines) * MIN_ROW + MARGIN);
   const roomy = Math.min(pane.width / (minWidth + 180), pane.height / 420);
-  return Math.min(Math.max(1, roomy), pane.width / minWidth, pane.height / MIN_HEIGHT);
+  return Math.min(Math.max(1, roomy), pane.width / minWidth, pane.height / minHeight);
 }
 
 export function layoutOf(machines: Group, options: LayoutOptions): Layout {
@@ -178,7 +183,7 @@ export function layoutOf(machines: Group, options: LayoutOptions): Layout {
   return { options, machines, places, width: options.width, ...areas, ...grid };
 }
 
-type Areas = Omit<Layout, 'options' | 'machines' | 'places' | 'width' | 'cards' | 'columns' | 'bands'> & {
+type Areas = Omit<Layout, 'options' | 'machines' | 'places' | 'width' | 'cards' | 'bands'> & {
   readonly sites: Partial<Record<Role, Box>>;
 };
 
@@ -323,44 +328,37 @@ function tableOf(machines: Group, top: number, bottom: number, options: LayoutOp
 /** Room for a zone's name, which runs up the left edge of its band. */
 const BAND = 18;
 
-/** One column of cards for as long as they can be read, and then tiles. Zones lie below each other, because a zone fails as a whole. */
-function gridOf(
-  nodes: Group,
-  area: Box,
-  zones: readonly string[],
-  maxHeight: number,
-): Pick<Layout, 'cards' | 'columns' | 'bands'> {
+/** One column of cards. Zones lie below each other, because a zone fails as a whole. */
+function gridOf(nodes: Group, area: Box, zones: readonly string[], maxHeight: number): Pick<Layout, 'cards' | 'bands'> {
   const hasZones = zones.length > 1;
   const groups = hasZones ? zones.map((name) => nodes.filter(({ zone }) => zone === name)) : [nodes];
   const slots = groups.map(slotCount);
-  const rowsWith = (columns: number): number => slots.reduce((sum, count) => sum + Math.ceil(count / columns), 0);
+  const rows = Math.max(
+    1,
+    slots.reduce((sum, count) => sum + count, 0),
+  );
   const left = area.x + (hasZones ? BAND : 0);
   const width = area.x + area.width - left;
-  let columns = 1;
-  if (area.height / rowsWith(1) < MIN_ROW) {
-    // Tiles get about three times as wide as high.
-    do columns++;
-    while (width / (columns + 1) / 3 > area.height / rowsWith(columns));
-  }
-  const pitch = Math.min(maxHeight + 10, area.height / Math.max(1, rowsWith(columns)));
-  const gap = pitch > 100 ? 10 : pitch > 50 ? 6 : pitch > 20 ? 3 : 1;
-  const step = { x: (width + gap) / columns, y: pitch + gap / Math.max(1, rowsWith(columns)) };
-  const snap = pitch > 20 ? Math.floor : Number;
-  const size = { width: snap(step.x - gap), height: snap(step.y - gap) };
+  const pitch = Math.min(maxHeight + 10, area.height / rows);
+  const gap =
+    [
+      { above: 100, gap: 10 },
+      { above: 50, gap: 6 },
+    ].find(({ above }) => pitch > above)?.gap ?? 3;
+  const step = pitch + gap / rows;
+  const size = { width: Math.floor(width), height: Math.floor(step - gap) };
   const cards = new Map<string, Place>();
   let row = 0;
   const bands = groups.flatMap((group, index) => {
-    const y = area.y + row * step.y;
-    slotsOf(group).forEach(([machine, slot]) => {
-      const x = snap(left + (slot % columns) * step.x);
-      cards.set(machine.name, { machine, x, y: snap(y + Math.floor(slot / columns) * step.y), ...size });
-    });
-    const rows = Math.ceil((slots[index] ?? 0) / columns);
-    row += rows;
-    const band = { name: zones[index] ?? '', x: area.x, y, width: area.width, height: rows * step.y - gap };
-    return hasZones && rows > 0 ? band : [];
+    const y = area.y + row * step;
+    for (const [machine, slot] of slotsOf(group))
+      cards.set(machine.name, { machine, x: Math.floor(left), y: Math.floor(y + slot * step), ...size });
+    const count = slots[index] ?? 0;
+    row += count;
+    const band = { name: zones[index] ?? '', x: area.x, y, width: area.width, height: count * step - gap };
+    return hasZones && count > 0 ? band : [];
   });
-  return { cards, columns, bands };
+  return { cards, bands };
 }
 
 type Group = readonly MachineInfo[];
@@ -370,13 +368,19 @@ export function zonesIn(machines: Group): string[] {
 }
 
 /** A machine without a slot follows those before it. */
-function slotsOf(nodes: Group): [MachineInfo, number][] {
+export function slotsOf(nodes: Group): [MachineInfo, number][] {
   let next = 0;
   return nodes.map((machine) => {
     const slot = machine.slot ?? next;
     next = Math.max(next, slot + 1);
     return [machine, slot];
   });
+}
+
+/** Each zone numbers its own slots. */
+function rowCount(machines: Group): number {
+  const zones = groupBy(machines.filter(runsApps), ({ zone = '' }) => zone);
+  return [...zones.values()].reduce((sum, nodes) => sum + slotCount(nodes), 0);
 }
 
 /** Includes the slots that machines have left. */

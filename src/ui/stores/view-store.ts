@@ -210,6 +210,8 @@ export function targetId(target: Target): string {
       return `component:${target.host}/${target.program}`;
     case 'pod':
       return `pod:${target.uid}${target.process ? `/${target.process.name}` : ''}`;
+    case 'zone':
+      return `zone:${target.name}`;
     case 'link':
       return `link:${target.a}|${target.b}`;
     case 'object':
