@@ -2,6 +2,7 @@ import { useRef, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { useRunState, useView } from '../session/use-run.ts';
 import { useHidesCluster } from '../stores/guide.ts';
+import { useHasAftermath } from '../aftermath/use-aftermath.ts';
 import { ClusterMap } from '../machines/cluster-map.tsx';
 import { useAsksInStatusLine } from '../mystery/place.ts';
 import { useDoubleClick } from '../inside/open.ts';
@@ -11,6 +12,7 @@ import { useHasMapPreview } from '../widgets/panes/frame-store.ts';
 import { useSelectionInView } from './selection-in-view.ts';
 import css from './stage.module.css';
 
+const AftermathPanel = late(async () => (await import('../aftermath/panel.tsx')).AftermathPanel);
 const AppsView = late(async () => (await import('../apps/apps-view.tsx')).AppsView);
 const CallsView = late(async () => (await import('../calls/calls-view.tsx')).CallsView);
 const EmptyMap = late(async () => (await import('../machines/empty-map.tsx')).EmptyMap);
@@ -39,6 +41,7 @@ export function Stage({
   const content = inside ? <Cutaway name={inside} /> : picture;
   const hasCluster = useRunState((state) => state.hasCluster);
   const isPreview = useHasMapPreview();
+  const hasAftermath = useHasAftermath() && !isPreview;
   useSelectionInView(stage, isPreview);
   useDoubleClick();
   if (useHidesCluster())
@@ -48,7 +51,13 @@ export function Stage({
       </main>
     );
   return (
-    <div ref={stage} className={css.stage} hidden={isHidden && !isPreview} data-preview={isPreview || undefined}>
+    <div
+      ref={stage}
+      className={css.stage}
+      hidden={isHidden && !isPreview}
+      data-preview={isPreview || undefined}
+      data-aside={hasAftermath || undefined}
+    >
       {mystery !== undefined && !isAskedBelow && (
         <div className={css.mystery}>
           <Boundary part="The mystery">
@@ -59,6 +68,11 @@ export function Stage({
       <Boundary key={inside ? 'inside' : mode} part="This view" area="map">
         {hasCluster ? content : <EmptyMap />}
       </Boundary>
+      {hasAftermath && (
+        <Boundary part="The list of workloads" area="aside">
+          <AftermathPanel />
+        </Boundary>
+      )}
     </div>
   );
 }

@@ -12,6 +12,7 @@ import { useSpoken } from './use-spoken.ts';
 import { useHasTriedOpening } from '../examples/opening.ts';
 import { HealAllButton, ProveButton, SkipButton, WhyButton } from './buttons.tsx';
 import { FittedText } from './fitted-text.tsx';
+import { useAftermathHeadline } from '../aftermath/use-aftermath.ts';
 import { useMystery } from '../mystery/current.ts';
 import { useAsksInStatusLine } from '../mystery/place.ts';
 import { ActiveFaults } from '../palette/active-faults.tsx';
@@ -179,7 +180,9 @@ interface Reading {
 
 /** `read` gives the current headline without waiting for the next render. A skip passes `fresh`, so that its speed doesn't revive old news. */
 function useHeadline(): Reading & { readonly read: (fresh?: Micros) => Reading } {
-  const { trace, options } = useRun();
+  const run = useRun();
+  const { trace, options } = run;
+  const withAftermath = useAftermathHeadline();
   const tick = useTrace(({ ticks, status }) =>
     stepOf(status, SECOND / 2, status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`),
   );
@@ -204,11 +207,12 @@ function useHeadline(): Reading & { readonly read: (fresh?: Micros) => Reading }
       };
       // Before its first record, the trace can't tell an empty start from a cluster that is booting.
       if (!hasCluster && world.machines.size === 0) return { headline: NO_CLUSTER, moment };
-      const headline = explained === undefined ? headlineOf(moment) : headlineOfTarget(moment, explained);
+      const selection = explained && headlineOfTarget(moment, explained);
+      const headline = selection ?? withAftermath?.(run, moment) ?? headlineOf(moment);
       return { headline: veiled(headline, moment, veil), moment };
     };
     return { ...read(), read };
-  }, [trace, tick, epoch, explained, veil, hasCluster]);
+  }, [run, trace, tick, epoch, explained, veil, hasCluster, withAftermath]);
 }
 
 function Announcer({ id, text }: { readonly id: string; readonly text: string }): ReactNode {

@@ -1,0 +1,43 @@
+import type { Snapshot } from '../../contracts/snapshot.ts';
+import { aftermathHeadline } from '../../explain/aftermath/summary.ts';
+import { withFailedCommand } from '../../explain/headline/failed-command.ts';
+import { sentences, type Headline, type Moment } from '../../explain/headline/headline.ts';
+import { headlineOf } from '../../explain/headline/index.ts';
+import { visitsText } from '../../explain/headline/visits.ts';
+import { aftermathOf } from '../../observe/aftermath/index.ts';
+import type { Aftermath } from '../../observe/aftermath/types.ts';
+import { storeObstacle } from '../../observe/diagnosis/obstacle.ts';
+import type { World } from '../../observe/model/world.ts';
+import { SECOND } from '../../sim/env.ts';
+import type { Run } from '../session/run.ts';
+import { currentVeil } from '../stores/guide.ts';
+
+/** A large cluster takes a while to judge, so a running one is judged once in this time. */
+const PERIOD = 2 * SECOND;
+
+const judged = new WeakMap<World, { readonly stamp: string; readonly aftermath: Aftermath | undefined }>();
+
+/** The aftermath at the displayed moment, unless a lesson or a mystery hides it. */
+export function shownAftermath({ trace, options }: Run): Aftermath | undefined {
+  const { model, status } = trace.getState();
+  const { world, history } = model;
+  const time = status.running ? Math.floor(world.now / PERIOD) : world.now;
+  const stamp = `${time} ${world.faults.size} ${history.faults.items.length}`;
+  let known = judged.get(world);
+  if (known?.stamp !== stamp) {
+    const epoch = options.recording?.epoch ?? options.epoch;
+    const snapshot = options.topology['snapshot'] as Snapshot | undefined;
+    judged.set(world, (known = { stamp, aftermath: aftermathOf({ world, history, epoch }, snapshot) }));
+  }
+  const veil = currentVeil();
+  return veil === undefined || (veil === 'future' && known.aftermath?.settled) ? known.aftermath : undefined;
+}
+
+/** The status line gives the verdict until everything is healed and has settled, unless the control plane itself is down. */
+export function withAftermath(run: Run, moment: Moment): Headline {
+  const aftermath = shownAftermath(run);
+  const isOver = aftermath?.settled && aftermath.disruptions.every(({ until }) => until !== undefined);
+  if (aftermath === undefined || isOver || storeObstacle(moment.world)) return headlineOf(moment);
+  const headline = aftermathHeadline(aftermath, moment.now);
+  return withFailedCommand(moment, { ...headline, more: sentences(headline.more, visitsText(moment)) });
+}
