@@ -3,7 +3,6 @@ import { budgetText, drainText, figuresText, reasonsText } from '../../explain/a
 import { verdictTitle } from '../../explain/aftermath/summary.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import type { Aftermath, DrainOutcome, WorkloadOutcome } from '../../observe/aftermath/types.ts';
-import { PREFIX } from '../../observe/store/stored.ts';
 import css from './aftermath.module.css';
 
 /** Gets the etcd key of the object to explain. */
@@ -47,7 +46,7 @@ function Drain({ drain, explain }: { drain: DrainOutcome; explain: Explain }): R
         ))}
         {drain.budgets.length === 0 && (
           <li>
-            {drainText(drain)} <Why about={drain.node} why={(button) => explain(PREFIX.nodes + drain.node, button)} />
+            {drainText(drain)} The terminal shows kubectl’s reason.
           </li>
         )}
       </ul>
