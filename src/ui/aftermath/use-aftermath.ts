@@ -1,11 +1,12 @@
 import { useEffect, useState } from 'react';
-import { useRun } from '../session/use-run.ts';
+import { useRun, useRunState } from '../session/use-run.ts';
+import { isLarge } from '../stores/map-layout.ts';
 import type { withAftermath } from './current.ts';
 
 /** In a small cluster with full nodes, the map and the status line already tell the whole story. */
 export function useHasAftermath(): boolean {
-  const { topology } = useRun().options;
-  return topology['nodes'] === 'light' || Number(topology['workers']) > 12;
+  const isLight = useRun().options.topology['nodes'] === 'light';
+  return useRunState(({ machines }) => isLight || isLarge(machines));
 }
 
 /** Undefined until its code has loaded, and in runs that don't need it. */
