@@ -39,6 +39,7 @@ export const MACHINE_KEYS = [
   'bare',
   'empty',
   'version',
+  'example',
 ];
 
 export interface FrontMatter {
@@ -176,6 +177,9 @@ export function machinesOf(text: string): JsonObject {
     return [key, parseScalar(value)] as const;
   });
   const machines = Object.fromEntries(pairs);
+  const { example, version: _version, ...others } = machines;
+  if (example !== undefined && (example !== 'production' || Object.keys(others).length > 0))
+    throw new Error('the only example is "example=production", and only version can be combined with it');
   if (parseTopology(machines).workers > MAX_WORKERS)
     throw new Error(`a lesson can have at most ${MAX_WORKERS} workers`);
   return machines;

@@ -8,7 +8,7 @@ import { browserLinesOf } from '../browser-lines.ts';
 import { goalsOf } from '../goals.ts';
 import { ignoredSettings, isExperiment } from '../header.ts';
 import type { Expression, Goal, Lesson, Mistake, Otherwise, Part, Script, Step } from '../lesson.ts';
-import { parseLesson } from '../parse.ts';
+import { loadLesson } from '../load-lesson.ts';
 import type { CheckOptions, Report } from '../report.ts';
 import { HEAL_ALL, preparationOf } from '../rounds.ts';
 import { runScript, ScriptError } from '../script.ts';
@@ -44,7 +44,7 @@ export async function checkLesson(
 ): Promise<Report> {
   if (isExperiment(text)) return checkExperiment(text, options, onProgress);
   const { seeds = 1, listener, mainOnly = false } = options;
-  const { lesson, mistakes: parseErrors } = parseLesson(text);
+  const { lesson, mistakes: parseErrors } = await loadLesson(text);
   if (lesson === undefined) return { mistakes: parseErrors, measured: [] };
   const mistakes: Mistake[] = [];
   const measured: string[] = [];

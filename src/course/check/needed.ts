@@ -1,5 +1,5 @@
 import type { Lesson, Script } from '../lesson.ts';
-import { parseLesson } from '../parse.ts';
+import { loadLesson } from '../load-lesson.ts';
 import { neededClaim } from '../verdict.ts';
 import { LessonRun, withChoices } from './lesson-run.ts';
 
@@ -31,6 +31,6 @@ export async function neededSuspects(lesson: Lesson, seed: number): Promise<Reco
 }
 
 export async function findNeeded(text: string, seed: number): Promise<Record<string, readonly string[]>> {
-  const { lesson } = parseLesson(text);
+  const { lesson } = await loadLesson(text);
   return lesson === undefined ? {} : neededSuspects(await withChoices(lesson), seed);
 }

@@ -42,6 +42,7 @@ export function readVariant(reader: Reader, block: Block, lesson: Lesson): Varia
       if (word === 'machines') {
         if (lesson.recording !== undefined) throw new Error('the recording already sets the machines');
         const own = machinesOf(rest.text);
+        if ('example' in own) throw new Error('only a lesson can start from an example');
         machines = { ...machines, ...own };
         parseTopology({ ...lesson.machines, ...machines });
         lines.push(...Object.entries(own).flatMap(([key, value]) => linesOfField([key], undefined, value)));

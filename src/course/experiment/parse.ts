@@ -44,6 +44,8 @@ function readExperiment(reader: Reader, lines: readonly string[]): Experiment {
   const front = readFrontMatter(lines, reader.mistakes);
   reader.isStrict = true;
   checkHeader(reader, front);
+  if ('example' in front.header.machines)
+    reader.fail(front.lines.get('machines') ?? 1, 'only a lesson can start from an example');
   const blocks = blocksOf(lines, front.length, reader.mistakes, BLOCKS);
   const all = (name: string): Block[] => blocks.filter(({ kind }) => kind === name);
   for (const { line } of all('heading')) reader.fail(line, 'an experiment has no steps, so remove this heading');

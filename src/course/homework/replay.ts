@@ -16,7 +16,7 @@ import { parseTask } from '../exam/parse-task.ts';
 import { scoreRun } from '../exam/score-run.ts';
 import { Judge } from '../judge.ts';
 import { lessonTextFor } from '../kubernetes-version.ts';
-import { parseLesson } from '../parse.ts';
+import { loadLesson } from '../load-lesson.ts';
 import { progressOf } from '../progress.ts';
 import { isRightGuess } from '../verdict.ts';
 import { assignedVersion, hashOf, seedOf } from './assignment.ts';
@@ -34,7 +34,7 @@ export async function gradeWork(given: Task, maxRun: Micros = MAX_RUN): Promise<
   const task = { ...given, ...(await editionOf(given)) };
   if (task.assignment.exam !== undefined) return gradeExamTask(task, maxRun);
   const { assignment, index, student, text, work } = task;
-  const { lesson, mistakes } = parseLesson(text);
+  const { lesson, mistakes } = await loadLesson(text);
   if (lesson === undefined) return uncheckable(`The lesson has an error on line ${mistakes[0]?.line}.`);
   const seed = seedOf(assignment, index, student, lesson);
   const placement = createInThread(programs);

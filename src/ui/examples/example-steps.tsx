@@ -67,7 +67,7 @@ function Steps({ example, next }: { readonly example: Example; readonly next: nu
         label={`All steps, now at ${next + 1} of ${steps.length}`}
         className={css.all}
         note={shows}
-        groups={[{ heading: title, commands: offers }, [manifest, CLOSE]]}
+        groups={[{ heading: title, commands: offers }, files.length > 0 ? [manifest, CLOSE] : [CLOSE]]}
       >
         {`${next + 1}/${steps.length}`}
       </CommandMenu>

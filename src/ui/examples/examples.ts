@@ -3,6 +3,7 @@ import { etcdLeader } from '../../observe/model/leaders.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import { podsInApi, type PodView } from '../../observe/model/pods.ts';
 import type { Mode } from '../stores/view-store.ts';
+import type { JsonObject } from '../../sim/env.ts';
 import type { World } from '../../observe/model/world.ts';
 import type { MachineInfo } from '../stores/map-layout.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
@@ -43,6 +44,8 @@ export interface Example {
   readonly files: readonly string[];
   /** Loads the files that aren't among the laptop's samples, by their path. */
   readonly loadFiles?: () => Promise<Readonly<Record<string, string>>>;
+  /** A cluster that already has its workloads. */
+  readonly loadTopology?: () => Promise<JsonObject>;
   /** The set-up ends when so many pods of the namespace default are Ready. */
   readonly pods: number;
   readonly visits?: Visits;
@@ -316,6 +319,16 @@ export const EXAMPLES: readonly Example[] = [
       step('Start both', 'kubectl scale deployment/adservice deployment/redis-cart --replicas=1'),
       step('Slow the catalog', 'fault latency 1s svc/productcatalogservice for 30s'),
     ],
+  },
+  {
+    name: 'production',
+    title: 'A production cluster',
+    shows: 'About 400 Pods run on 18 nodes in three zones. Drag failures onto it to find its four weaknesses.',
+    mode: 'machines',
+    files: [],
+    loadTopology: async () => (await import('../../snapshot/example/topology.ts')).productionTopology(),
+    pods: 0,
+    steps: [step('Lose a zone', 'fault zone-outage eu-west-1b'), HEAL],
   },
   {
     name: 'noisy-neighbour',

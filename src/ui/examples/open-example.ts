@@ -1,4 +1,4 @@
-import { MINUTE, SECOND } from '../../sim/env.ts';
+import { MINUTE, SECOND, type JsonObject } from '../../sim/env.ts';
 import { useScreen } from '../widgets/panes/frame-store.ts';
 import { addressesOfVisits, OPENING, setUpCommands, visitCommands, type Example } from './examples.ts';
 import { addressesOfObject } from '../selectors/addresses.ts';
@@ -10,6 +10,7 @@ import type { World } from '../../observe/model/world.ts';
 import type { OpenOptions } from '../session/hub.ts';
 import { inputs } from '../session/inputs.ts';
 import { tell } from '../session/messages.ts';
+import { optionsOf } from '../session/options.ts';
 import type { Page } from '../session/page.ts';
 import type { Run } from '../session/run.ts';
 import { promptOf } from '../session/terminals.ts';
@@ -29,7 +30,7 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   const { name, mode, pods, visits, charts, opensBrowser } = example;
   // The opening keeps the user's layout. A teacher who presents stays in Present.
   useScreen.setState(example === OPENING ? {} : { isWork: false, tab: 'cluster' });
-  const opening = page.open(options);
+  const opening = page.open(example.loadTopology ? withTopology(options, await example.loadTopology()) : options);
   page.state
     .getState()
     .run?.view.getState()
@@ -59,6 +60,13 @@ export async function openExample(page: Page, options: OpenOptions, example: Exa
   if (stands && pages[0] !== undefined) await openBrowser(run, pages[0].url);
   if (!stands) tell(run, 'The example could not be fully set up because this cluster lacks something it needs.', true);
   if (run.view.getState().example !== undefined) run.view.getState().set({ example: { name, isReady: true } });
+}
+
+/** The example's own machines replace those of the address, but its seed, version and fixed placement still apply. */
+function withTopology(options: OpenOptions, topology: JsonObject): OpenOptions {
+  const { version = null, door } = options.topology;
+  const own = optionsOf(options.seed, { ...topology, version }, door === true);
+  return options.fixed ? { ...own, placement: options.placement, fixed: true } : own;
 }
 
 async function saveFile({ work, control }: Run, path: string, text: string): Promise<void> {

@@ -4,7 +4,8 @@ import { editionFor, releasedHashes } from '../../course/editions/editions.ts';
 import { isExperiment } from '../../course/header.ts';
 import { isVersionOf, lessonHash, type Edition } from '../../course/homework/hand-in.ts';
 import { lessonTextFor } from '../../course/kubernetes-version.ts';
-import { mistakesText, parseLesson } from '../../course/parse.ts';
+import { loadLesson } from '../../course/load-lesson.ts';
+import { mistakesText } from '../../course/parse.ts';
 import { must } from '../../lib/assert.ts';
 import type { Recording } from '../../sim/session.ts';
 import { useBookmark } from '../saved-work/bookmark.ts';
@@ -181,7 +182,7 @@ export async function keptLesson(opening: Opening, stored = keptPlaceText()): Pr
     const owner = { ...opening, ...edition, text: textOn(version, edition.text, name) };
     const place = parsePlace(owner, stored);
     if (place !== undefined && parseTopology(place.recording.topology).version === version)
-      return { opening: { ...owner, lesson: must(parseLesson(owner.text).lesson) }, place };
+      return { opening: { ...owner, lesson: must((await loadLesson(owner.text)).lesson) }, place };
   }
   return undefined;
 }
@@ -226,7 +227,7 @@ export async function load(source: Source, { seed, placement, version, hash }: C
   }
   const edition: Edition = 'text' in source ? source : await editionNamed(source.name, hash);
   const text = textOn(version, edition.text, name);
-  const { lesson, mistakes } = parseLesson(text);
+  const { lesson, mistakes } = await loadLesson(text);
   if (isExperiment(text))
     throw new Error('This is an experiment, which has no goals to track or grade. Open it and use Share instead.');
   if (lesson === undefined) throw new Error(mistakesText('lesson', mistakes));

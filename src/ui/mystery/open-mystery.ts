@@ -12,6 +12,7 @@ export async function openMystery(page: Page, words: URLSearchParams): Promise<v
   const example = exampleNamed(name);
   if (example === undefined)
     throw new Error(`example must be one of ${EXAMPLES.map((one) => one.name).join(', ')}: got ${name}`);
+  if (example.loadTopology !== undefined) throw new Error(`A mystery needs running programs, which ${name} lacks.`);
   const fragment = words.toString();
   const opening = openExample(page, optionsFromUrl(fragment, page.hasGateway), example);
   const { run } = page.state.getState();

@@ -67,7 +67,7 @@ export const CKA = curriculumOf('cka', {
     ['ConfigMaps and Secrets', 'configuration no-container'],
     ['Workload autoscaling', 'autoscaling'],
     ['Self-healing applications', 'it-comes-back services probes five-minutes liveness-rush'],
-    ['Pod admission and scheduling', 'scheduling pending spreading quotas idle-worker grafana-outage'],
+    ['Pod admission and scheduling', 'scheduling pending spreading lose-a-zone quotas idle-worker grafana-outage'],
   ],
   'cka/networking': [
     ['Connections between Pods', 'two-tiers dns-and-policies load-balancers'],
