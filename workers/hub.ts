@@ -145,8 +145,7 @@ const hub: HubWorker = {
     const hear = (text: string): void => {
       if (behindGateway?.session === session) link?.hear(text);
     };
-    const provisioned = provision(topology, seed, epoch);
-    const machines = restoring?.withSnapshot(provisioned, topology, epoch) ?? provisioned;
+    const machines = (restoring?.provisionRestored ?? provision)(topology, seed, epoch);
     const flow = createFlowControl(watch);
     const choices: (readonly [string, string])[] = [];
     const session: HubSession = createSession({

@@ -12,8 +12,7 @@ import type { TraceEvent } from '../sim/trace.ts';
 import { GodView } from '../observe/god-view.ts';
 import { hasSnapshotStarted } from '../observe/store/snapshot-start.ts';
 import { programs } from './programs.ts';
-import { provision } from './provision.ts';
-import { withSnapshot } from './snapshot/restore.ts';
+import { provisionRestored } from './snapshot/restore.ts';
 import { defaultTopology, type Topology } from './topology.ts';
 
 /** 2026-01-01T00:00:00Z: the default start of virtual time. */
@@ -45,7 +44,7 @@ export class Cluster {
     this.topology = { ...defaultTopology, ...options.topology };
     this.#onTrace = options.onTrace;
     const { seed = 1, epoch = DEFAULT_EPOCH } = options;
-    const machines = withSnapshot(provision(this.topology, seed, epoch, options.hosts), this.topology, epoch);
+    const machines = provisionRestored(this.topology, seed, epoch, options.hosts);
     this.kernel = new Kernel({
       seed,
       epoch,

@@ -1,9 +1,6 @@
 // Checks the shape of a topology's machines and snapshot. The objects' fields are checked when they are restored.
-import type { DescribedMachine, Snapshot } from '../contracts/snapshot.ts';
+import { RESERVED_NAMES, type DescribedMachine, type Snapshot } from '../contracts/snapshot.ts';
 import { isObject } from '../lib/json.ts';
-
-/** The machines around every cluster. Processes and inputs are addressed by these names, so no Node can have one. */
-export const RESERVED_NAMES: readonly string[] = ['laptop', 'balancer', 'cloud', 'internet', 'registry', 'door'];
 
 const NODE_NAME = /^[a-z0-9][-.a-z0-9]{0,252}$/;
 const ZONE_NAME = /^\w[-.\w]{0,62}$/;

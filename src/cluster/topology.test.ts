@@ -4,11 +4,17 @@ import { Cluster, readyNodes } from './cluster.ts';
 import { machinesOf } from './machines.ts';
 import { defaultTopology, parseTopology, topologyJson } from './topology.ts';
 
+const MACHINE = { name: 'cp-1', labels: {}, taints: [], allocatable: {} };
+const SNAPSHOT = { objects: [], hasBudgets: true, notes: [] };
+
 describe('the topology in a recording or link', () => {
   test('has defaults and is read as it was written', () => {
     expect(parseTopology({})).toEqual(defaultTopology);
     const external = parseTopology({ etcd: 'external', etcdMembers: 5, controlPlanes: 1 });
     expect(parseTopology(topologyJson(external))).toEqual(external);
+    const described = parseTopology({ machines: [MACHINE], snapshot: SNAPSHOT, workers: 9, cloud: true });
+    expect(described).toMatchObject({ workers: 1, nodes: 'light', controlPlaneNodes: false, cloud: false });
+    expect(parseTopology(topologyJson(described))).toEqual(described);
   });
   test.each([
     [{ etcd: 'elsewhere' }, 'etcd must be stacked or external: got "elsewhere"'],
@@ -16,6 +22,14 @@ describe('the topology in a recording or link', () => {
     [{ bare: true, controlPlaneNodes: false }, 'Bare machines need controlPlaneNodes'],
     [{ etcdMembers: 2 }, 'etcdMembers must be one of 1, 3, 5: got 2'],
     [{ workerPrefix: 'etcd-' }, 'workerPrefix "etcd-" names other machines'],
+    [{ snapshot: SNAPSHOT }, 'machines must be a list'],
+    [{ machines: [{ ...MACHINE, name: 'a/b' }] }, 'each needs a Node name'],
+    [{ machines: [{ ...MACHINE, zone: 'a b' }] }, 'each needs a Node name'],
+    [{ machines: [{ ...MACHINE, taints: [{ key: 'gpu' }] }] }, 'each needs a Node name'],
+    [{ machines: [MACHINE, MACHINE] }, 'another machine is already named cp-1'],
+    [{ machines: [{ ...MACHINE, name: 'cloud' }] }, 'another machine is already named cloud'],
+    [{ machines: [], snapshot: { ...SNAPSHOT, objects: [{ kind: 'Pod' }] } }, 'snapshot needs named objects'],
+    [{ machines: [], bare: true }, 'cannot be bare or empty'],
     [{ controlPlanes: 4 }, 'controlPlanes must be one of 1, 3, 5, 7: got 4'],
   ])('%j is rejected', (value, message) => {
     expect(() => parseTopology(value)).toThrow(message);

@@ -1,6 +1,9 @@
 // What the snapshot reader, the cluster and the trace readers agree on. Recordings store all of it in their topology.
 import type { JsonObject } from '../sim/env.ts';
 
+/** The machines around every cluster. Processes and inputs are addressed by these names, so no Node can have one. */
+export const RESERVED_NAMES: readonly string[] = ['laptop', 'balancer', 'cloud', 'internet', 'registry', 'door'];
+
 /** A light worker, with the values that it registers its Node with. */
 export type DescribedMachine = {
   readonly name: string;

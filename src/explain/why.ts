@@ -1,3 +1,4 @@
+import { FIRST_REVISION } from '../api/protocols/etcd.ts';
 import { isAbout, isPerson, sentenceOf, textOf, type ObjectName, type Sentence } from '../contracts/action.ts';
 import type { Action } from '../sim/vocabulary.ts';
 import { deepEqual } from '../lib/json.ts';
@@ -109,7 +110,8 @@ function addRevision(history: History, steps: Map<string, Step>, revision: Revis
   }
   for (const cause of earlier) if (!steps.has(cause.id)) steps.set(cause.id, stepOf(history, cause, about));
   if (nearest === undefined) {
-    if (text !== undefined) steps.set(key, { ...base, says: { who: '', does: text } });
+    const does = revision.revision === FIRST_REVISION ? 'It came from the snapshot' : text;
+    if (does !== undefined) steps.set(key, { ...base, says: { who: '', does } });
     return;
   }
   const step = steps.get(nearest.id) ?? stepOf(history, nearest, about);

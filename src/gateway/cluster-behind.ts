@@ -2,8 +2,7 @@ import { GatewayHost } from '../api/protocols/gateway.ts';
 import { GodView } from '../observe/god-view.ts';
 import { areNodesReady, nodeCount, readyNodes } from '../cluster/cluster.ts';
 import { programs as everyProgram } from '../cluster/programs.ts';
-import { provision } from '../cluster/provision.ts';
-import { withSnapshot } from '../cluster/snapshot/restore.ts';
+import { provisionRestored } from '../cluster/snapshot/restore.ts';
 import { topologyJson, type Topology } from '../cluster/topology.ts';
 import type { Micros, ProgramTable } from '../sim/env.ts';
 import { createSession } from '../sim/hub.ts';
@@ -35,7 +34,7 @@ export function createRun(options: BehindOptions): Session {
     check: createHeapCheck(),
     seed,
     epoch,
-    machines: withSnapshot(provision(topology, seed, epoch), topology, epoch),
+    machines: provisionRestored(topology, seed, epoch),
     topology: topologyJson(topology),
     ...(options.realTime === undefined ? {} : { realTime: options.realTime }),
     placement: tapNotes(tapOutput(createInThread(programs), GatewayHost.program, hear), notes),

@@ -6,6 +6,8 @@ import type { Speed } from '../sim/session.ts';
 
 export interface ServeOptions {
   readonly topology: Topology;
+  /** The path of a snapshot. Once it is read, it replaces the topology's machines. */
+  readonly snapshot?: string | undefined;
   readonly seed: number;
   readonly speed: Speed;
   /** 0: any free port. */
@@ -16,22 +18,10 @@ export interface ServeOptions {
 }
 
 export const SERVE_FLAGS =
-  '[--port N] [--kubernetes-version 1.36] [--control-planes 3] [--workers 3] [--nodes full|light] [--external-etcd MEMBERS] [--zones 1] [--cloud true] [--seed 1] [--speed 1|max] [--kubeconfig FILE] [--recording FILE]';
+  '[--port N] [--snapshot FILE] [--kubernetes-version 1.36] [--control-planes 3] [--workers 3] [--nodes full|light] [--external-etcd MEMBERS] [--zones 1] [--cloud true] [--seed 1] [--speed 1|max] [--kubeconfig FILE] [--recording FILE]';
 
-const NAMES = [
-  'port',
-  'kubernetes-version',
-  'control-planes',
-  'workers',
-  'nodes',
-  'external-etcd',
-  'zones',
-  'cloud',
-  'seed',
-  'speed',
-  'kubeconfig',
-  'recording',
-];
+const SHAPE_FLAGS = ['kubernetes-version', 'control-planes', 'workers', 'nodes', 'external-etcd', 'zones', 'cloud'];
+const NAMES = [...SHAPE_FLAGS, 'snapshot', 'port', 'seed', 'speed', 'kubeconfig', 'recording'];
 
 /** Reads the command line. Throws an error with a message for the user. */
 export function parseServeOptions(words: readonly string[], command = 'npm run serve --'): ServeOptions {
@@ -44,6 +34,8 @@ export function parseServeOptions(words: readonly string[], command = 'npm run s
       throw new Error(`--${name} must be a whole number up to ${most}: got ${text}`);
     return value;
   };
+  const conflict = given.has('snapshot') && SHAPE_FLAGS.find((name) => given.has(name));
+  if (conflict) throw new Error(`--snapshot cannot be combined with --${conflict}: the snapshot decides`);
   const cloud = given.get('cloud') ?? 'false';
   if (cloud !== 'true' && cloud !== 'false') throw new Error(`--cloud must be true or false: got ${cloud}`);
   return {
@@ -58,6 +50,7 @@ export function parseServeOptions(words: readonly string[], command = 'npm run s
       door: true,
       secret: newSecret(),
     }),
+    snapshot: given.get('snapshot'),
     seed: number('seed', 1, 0xffffffff),
     speed: speedOf(given.get('speed') ?? '1'),
     port: number('port', 0, 65_535),

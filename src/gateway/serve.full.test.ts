@@ -143,6 +143,7 @@ describe('the command line', () => {
     [['--control-planes', '2'], 'controlPlanes must be one of 1, 3, 5, 7: got 2'],
     [['--cloud', 'yes'], '--cloud must be true or false: got yes'],
     [['--speed', '0'], '--speed must be a positive number or max: got 0'],
+    [['--snapshot', 'a.json', '--zones', '2'], '--snapshot cannot be combined with --zones'],
   ])('%j: %s', (words, message) => {
     expect(() => parseServeOptions(words)).toThrow(message);
   });

@@ -1,7 +1,11 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { mixedList } from '../cluster/snapshot/mixed-list.testing.ts';
 import { HttpsClient } from '../gateway/https-client.testing.ts';
 import { createCluster, replay, type Cluster } from './index.ts';
+import { readSnapshotOption } from './read-snapshot.ts';
 
 const SMALL = { controlPlanes: 1, workers: 1 };
 const POD = 'apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n';
@@ -127,5 +131,35 @@ describe('createCluster with empty', () => {
     const saved = await cluster.save();
     await cluster.stop();
     expect(await replay(saved)).toMatchObject({ same: true, verdict: 'exact' });
+  });
+});
+
+describe('createCluster with a snapshot', () => {
+  it('opens a parsed List, and saves a run that older releases refuse', async () => {
+    const cluster = await createCluster({ snapshot: mixedList() });
+    expect(await cluster.type('kubectl get pod db-0 -n shop -o jsonpath={.spec.nodeName}')).toBe('a1.example.com');
+    expect(JSON.parse(await cluster.save())).toMatchObject({ format: 'kubarium/3' });
+    await cluster.stop();
+  });
+
+  it("reads a folder, PowerShell's file, its bytes and text alike", async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const text = JSON.stringify(mixedList());
+    const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
+    writeFileSync(join(folder, 'cluster.json'), bytes);
+    writeFileSync(join(folder, 'logs.txt'), '{');
+    const expected = await readSnapshotOption(mixedList());
+    for (const form of [folder, join(folder, 'cluster.json'), bytes, text])
+      expect(await readSnapshotOption(form)).toEqual(expected);
+  });
+
+  it.each([
+    [{ snapshot: 'absent.json' }, 'absent.json: there is no such file or folder'],
+    [{ snapshot: {} }, "This isn't a snapshot"],
+    [{ snapshot: 'absent.json', workers: 0 }, 'snapshot cannot be combined with workers'],
+    [{ snapshot: 'absent.json', nodes: 'full' }, 'snapshot cannot be combined with nodes'],
+  ] as const)('rejects %j', async (options, message) => {
+    await expect(createCluster(options)).rejects.toThrow(message);
   });
 });

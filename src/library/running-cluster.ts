@@ -15,7 +15,7 @@ import { parseDuration } from '../lib/duration.ts';
 import { MILLISECOND } from '../lib/time.ts';
 import { withNeededFormat } from '../recording/format.ts';
 import { BUILD } from '../sim/build.ts';
-import { SECOND, type Micros } from '../sim/env.ts';
+import { SECOND, type JsonObject, type Micros } from '../sim/env.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { tapOutput } from '../sim/placement/tap.ts';
 import type { Recording } from '../sim/session.ts';
@@ -54,12 +54,12 @@ export class RunningCluster implements Cluster {
   /** Called after each batch of the trace until the cluster has booted. */
   #whileBooting: (() => void) | undefined;
 
-  static async boot({ signal, onProgress, ...options }: ClusterOptions): Promise<RunningCluster> {
+  static async boot({ signal, onProgress, snapshot, ...options }: ClusterOptions): Promise<RunningCluster> {
     signal?.throwIfAborted();
     const conflict = options.empty === true && SHAPE_OPTIONS.find((name) => (options[name] ?? false) !== false);
     if (conflict)
       throw new Error(`empty cannot be combined with ${conflict}: the command that creates the cluster decides`);
-    const cluster = new RunningCluster(options);
+    const cluster = new RunningCluster(options, snapshot === undefined ? {} : await describedBy(snapshot, options));
     const simulation = cluster.#simulation;
     let reportedAt = -SECOND;
     const report = (): void => {
@@ -77,19 +77,22 @@ export class RunningCluster implements Cluster {
     return cluster;
   }
 
-  private constructor({
-    seed = 1,
-    startTime,
-    version = LATEST_VERSION,
-    controlPlanes = 3,
-    workers = 3,
-    nodes = 'full',
-    zones = 1,
-    cloud = false,
-    bare = false,
-    empty = false,
-    ...rest
-  }: ClusterOptions) {
+  private constructor(
+    {
+      seed = 1,
+      startTime,
+      version = LATEST_VERSION,
+      controlPlanes = 3,
+      workers = 3,
+      nodes = 'full',
+      zones = 1,
+      cloud = false,
+      bare = false,
+      empty = false,
+      ...rest
+    }: ClusterOptions,
+    described: JsonObject,
+  ) {
     const [unknown] = Object.keys(rest);
     if (unknown !== undefined) throw new Error(`unknown option ${unknown}`);
     if (!Number.isInteger(seed) || seed < 0 || seed > MAX_SEED)
@@ -106,6 +109,7 @@ export class RunningCluster implements Cluster {
       cloud,
       bare,
       empty,
+      ...described,
       door: true,
       secret: newSecret(),
     });
@@ -267,6 +271,13 @@ export class RunningCluster implements Cluster {
   #checkRunning(): void {
     if (this.#ended !== undefined) throw this.#ended;
   }
+}
+
+async function describedBy(snapshot: unknown, options: ClusterOptions): Promise<JsonObject> {
+  const names = [...SHAPE_OPTIONS, 'empty', 'version', 'nodes'] as const;
+  const conflict = names.find((name) => ![undefined, false, 'light'].some((harmless) => options[name] === harmless));
+  if (conflict) throw new Error(`snapshot cannot be combined with ${conflict}: the snapshot decides`);
+  return (await import('./read-snapshot.ts')).readSnapshotOption(snapshot);
 }
 
 function microsOf(duration: Duration): Micros {

@@ -20,6 +20,11 @@ export interface ClusterOptions {
   readonly bare?: boolean;
   /** Starts with only the laptop, where you `type` a command of minikube, kind or k3d to create the cluster. Default: false. */
   readonly empty?: boolean;
+  /**
+   * Starts from a snapshot of a real cluster, with light nodes: the path of a file or folder, the output of `kubectl get … -A -o json`
+   * as text or bytes, or the parsed List. It decides the version and the machines.
+   */
+  readonly snapshot?: string | object;
   /** Without real clients, the same seed and the same calls give the same events. Default: 1. */
   readonly seed?: number;
   /** The cluster's clock at power-on. Default: 2026-01-01T00:00:00Z. */

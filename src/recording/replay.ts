@@ -3,8 +3,7 @@ import { createSession } from '../sim/hub.ts';
 import type { Placement } from '../sim/placement/placement.ts';
 import type { Recording } from '../sim/session.ts';
 import { choicesFor } from './choices.ts';
-import { provision } from '../cluster/provision.ts';
-import { withSnapshot } from '../cluster/snapshot/restore.ts';
+import { provisionRestored } from '../cluster/snapshot/restore.ts';
 import { judgeReplay, type ReplayMatch } from '../observe/story/compare.ts';
 import { StoryObserver } from '../observe/story/observer.ts';
 import { parseTopology } from '../cluster/topology.ts';
@@ -34,8 +33,7 @@ export async function replayRecording(
 ): Promise<ReplayReport> {
   const { seed, topology, epoch, inputs, until } = recording;
   const choices = await choicesFor(recording);
-  const parsed = parseTopology(topology);
-  const machines = withSnapshot(provision(parsed, seed, epoch), parsed, epoch);
+  const machines = provisionRestored(parseTopology(topology), seed, epoch);
   const session = createSession({ seed, topology, epoch, inputs, choices, machines, placement, check });
   const observer = new StoryObserver();
   if (recording.story !== undefined) await session.observe(observer.see);

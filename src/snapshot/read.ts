@@ -9,6 +9,7 @@ import { pathOf, uidOf } from './inventory.ts';
 import { settleNodes } from './nodes.ts';
 import { linkOwners } from './owners.ts';
 import { settlePods } from './pods.ts';
+import { renameReservedNodes } from './reserved-names.ts';
 import { settleVolumes } from './volumes.ts';
 import { settleWorkloads } from './workloads.ts';
 
@@ -25,6 +26,7 @@ export async function readSnapshot(
   checkSize(snapshotPaths(Object.keys(files)).reduce((sum, path) => sum + (files[path]?.length ?? 0), 0));
   const { inventory, showsBudgets, minor } = collect(files, onProgress);
   const { notes } = inventory;
+  renameReservedNodes(inventory);
   const machines = settleNodes(inventory);
   if (machines.length === 0) {
     const reason = notes.list().find(({ text }) => text.startsWith('Node '))?.text ?? '';

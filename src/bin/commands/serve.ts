@@ -1,6 +1,8 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { parseTopology, type Topology } from '../../cluster/topology.ts';
+import { must } from '../../lib/assert.ts';
 import { StoryObserver } from '../../observe/story/observer.ts';
 import { rescueRun } from '../../gateway/heap-limit.ts';
 import { quotePath, writeKubeconfig } from '../../gateway/kubeconfig.ts';
@@ -34,8 +36,9 @@ export async function serve(options: ServeOptions): Promise<void> {
     }
     process.exit(code);
   };
+  const { seed, snapshot } = options;
+  const topology = snapshot === undefined ? options.topology : await openSnapshot(snapshot, options.topology);
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => void end(0));
-  const { topology, seed } = options;
   log(`booting ${topology.controlPlanes} control planes and ${topology.workers} workers, seed ${seed} …`);
   const kubeconfig = resolve(options.kubeconfig ?? join(mkdtempSync(join(tmpdir(), 'kubarium-')), 'kubeconfig'));
   const listening = (text: string): void => writeKubeconfig(kubeconfig, text);
@@ -47,12 +50,14 @@ export async function serve(options: ServeOptions): Promise<void> {
   };
   const { session, address } = (serving = await startServing({
     ...options,
+    topology,
     listening,
     onProgress,
     observer: observer?.see,
   }));
   console.log(JSON.stringify({ ready: true, server: address, kubeconfig }));
-  log(`every node is Ready. Try: kubectl --kubeconfig ${quotePath(kubeconfig)} get nodes`);
+  const state = snapshot === undefined ? 'every node is Ready' : 'the cluster has started';
+  log(`${state}. Try: kubectl --kubeconfig ${quotePath(kubeconfig)} get nodes`);
   const look = async (): Promise<void> => {
     const { error } = await session.status();
     if (error === undefined || ending) return;
@@ -60,4 +65,15 @@ export async function serve(options: ServeOptions): Promise<void> {
     await end(1);
   };
   setInterval(() => void look(), LOOK_INTERVAL_MS);
+}
+
+/** Reads the snapshot and prints its summary. */
+async function openSnapshot(path: string, { door, secret }: Topology): Promise<Topology> {
+  const { readSnapshotAt } = await import('../../library/read-snapshot.ts');
+  const { summarize, summaryText } = await import('../../snapshot/summary.ts');
+  const { printable } = await import('../../drill/report/terminal.ts');
+  const topology = parseTopology({ ...(await readSnapshotAt(path)), door, secret });
+  const summary = summaryText(summarize(topology.machines ?? [], must(topology.snapshot)));
+  for (const line of summary.split('\n')) log(printable(line));
+  return topology;
 }

@@ -117,8 +117,10 @@ More: docker, git, curl, jq
 
 /** External etcd has machines of its own; otherwise it is on those of the control plane. */
 function etcdEndpoints({ env, clusters }: Laptop): string[] {
-  const named = (prefix: string): string[] =>
-    Object.entries(clusters.machines).flatMap(([name, ip]) => (name.startsWith(prefix) ? ip : []));
+  // The workers follow the balancer, and those of a snapshot can have any name.
+  const machines = Object.entries(clusters.machines);
+  const own = machines.slice(0, Object.keys(clusters.machines).indexOf('balancer'));
+  const named = (prefix: string): string[] => own.flatMap(([name, ip]) => (name.startsWith(prefix) ? ip : []));
   const local = storedCluster(env.disk)?.nodes.flatMap(({ role, ip }) => (role === 'control-plane' ? ip : []));
   const ips = local ?? (named('etcd-').length > 0 ? named('etcd-') : named('cp-'));
   return ips.map((ip) => `${ip}:${Ports.etcdClient}`);

@@ -1,7 +1,9 @@
 // Adds what the reader leaves out, so that the components find a settled cluster and have nothing to correct.
 import { isPodReady, isSidecar } from '../../api/pods.ts';
 import { Cloud } from '../../api/protocols/cloud.ts';
+import { kindOf } from '../../api/scheme.ts';
 import type { Container, ContainerStatus, CSINode, KubeObject, Lease, Node, Pod } from '../../api/types.gen.ts';
+import { PROTECTION_FINALIZERS } from '../../control-plane/kube-apiserver/admission/storage-object-in-use-protection.ts';
 import { fnv1a32 } from '../../lib/fnv.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { DAY, formatMicroTime, formatTime } from '../../lib/time.ts';
@@ -38,10 +40,11 @@ export function completeObjects(given: readonly KubeObject[], topology: Topology
     ...ofKind(given, 'Namespace').map(serviceAccountOf),
     ...withAttachments(placed),
   ];
-  return all.map((object) => ({
-    ...object,
-    metadata: { ...object.metadata, uid: uidOf(object), creationTimestamp: object.metadata.creationTimestamp ?? since },
-  }));
+  return all.map((object) => {
+    const finalizer = PROTECTION_FINALIZERS.get(kindOf(object));
+    const added = { uid: uidOf(object), creationTimestamp: since, ...(finalizer && { finalizers: [finalizer] }) };
+    return { ...object, metadata: { ...object.metadata, ...added } };
+  });
 }
 
 function placesOf(topology: Topology): ReadonlyMap<string, Place> {

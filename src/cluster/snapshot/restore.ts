@@ -8,19 +8,21 @@ import { dataDirectoryFiles } from '../../control-plane/etcd/etcdutl/restore.ts'
 import { imageOfKeys } from '../../control-plane/etcd/server/keyspace.ts';
 import { parseOptions } from '../../control-plane/etcd/server/options.ts';
 import { encodeStored } from '../../control-plane/kube-apiserver/storage/objects.ts';
-import type { JsonObject, Micros } from '../../sim/env.ts';
+import type { JsonObject } from '../../sim/env.ts';
 import type { HostSpec } from '../../sim/host-spec.ts';
-import type { Machines } from '../../sim/machines.ts';
 import { etcdFlags } from '../configuration.ts';
 import type { Files } from '../pki.ts';
+import { provision } from '../provision.ts';
 import type { Topology } from '../topology.ts';
 import { completeObjects } from './complete-objects.ts';
 import { ofKind } from './of-kind.ts';
 
-/** Returns provisioned machines with the topology's snapshot, if it has one. Throws an error for the user if an object is malformed. */
-export function withSnapshot(machines: Machines, topology: Topology, epoch: Micros): Machines {
-  if (topology.snapshot === undefined) return machines;
+/** Like `provision`, but also restores the topology's snapshot, if it has one. Throws an error for the user if an object is malformed. */
+export const provisionRestored: typeof provision = (topology, seed, epoch, more) => {
+  if (topology.snapshot === undefined) return provision(topology, seed, epoch, more);
   const given = topology.snapshot.objects.map((object) => decoded(object, topology));
+  const snapshot = { ...topology.snapshot, objects: given as unknown as JsonObject[] };
+  const machines = provision({ ...topology, snapshot }, seed, epoch, more);
   const objects = completeObjects(given, topology, epoch);
   const image = imageOfKeys(new Map(objects.map((object) => [etcdKeyOf(object), encodeStored(object)])));
   const restored = (host: HostSpec): HostSpec => {
@@ -29,7 +31,7 @@ export function withSnapshot(machines: Machines, topology: Topology, epoch: Micr
     return withFiles(host, dataDirectoryFiles(image, parseOptions({ argv: etcdFlags(host, topology) })));
   };
   return { ...machines, hosts: machines.hosts.map(restored) };
-}
+};
 
 const withFiles = (host: HostSpec, files: Files): HostSpec => ({ ...host, files: { ...host.files, ...files } });
 

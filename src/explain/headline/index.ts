@@ -3,6 +3,7 @@ import type { Speed } from '../../sim/session.ts';
 import { includesLabels } from '../../api/selector.ts';
 import { isHandBuilt } from '../../observe/diagnosis/missing-part.ts';
 import type { ServiceReason } from '../../observe/diagnosis/service.ts';
+import { hasControlPlaneStarted, isSnapshotRun } from '../../observe/store/snapshot-start.ts';
 import { readAs } from '../../observe/store/stored.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { answerOf } from '../answers/index.ts';
@@ -181,10 +182,10 @@ export function isCalm({ topic }: Headline): boolean {
   return ['calm', 'address-assigned', 'no-cloud'].includes(topic);
 }
 
-/** The boot ends when names resolve for the first time, or with the first fault. */
+/** The boot ends when names resolve for the first time, when a snapshot's control plane has started, or with the first fault. */
 function isBooting({ world, history, now }: Moment): boolean {
   if (now > MAX_BOOT || world.localCluster || isHandBuilt(world) || history.faults.items.length > 0) return false;
-  return isDnsUnfinished({ world, history });
+  return isSnapshotRun(world) ? !hasControlPlaneStarted(world) : isDnsUnfinished({ world, history });
 }
 
 /** Explains the selection while the inspector is closed. */

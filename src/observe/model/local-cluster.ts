@@ -1,6 +1,8 @@
 // The empty start, and the clusters that minikube, kind and k3d create in it.
 import { Cloud } from '../../api/protocols/cloud.ts';
 import type { Micros } from '../../sim/env.ts';
+import { isFromSnapshot } from '../store/snapshot-start.ts';
+import { PREFIX } from '../store/stored.ts';
 import { residentsOf } from './residents.ts';
 import { createTraffic } from './traffic.ts';
 import { hostOf, type World } from './world.ts';
@@ -10,8 +12,10 @@ export function hasNoCluster({ machines, localCluster }: World): boolean {
   return localCluster === undefined && machines.has('registry') && !machines.has(Cloud.host);
 }
 
-export function controlPlanesOf({ machines, localCluster }: World): string[] {
-  if (localCluster === undefined) return [...machines.keys()].filter((host) => host.startsWith('cp-'));
+export function controlPlanesOf(world: World): string[] {
+  const { machines, localCluster, objects } = world;
+  const isOurs = (host: string): boolean => !isFromSnapshot(world, objects.get(PREFIX.nodes + host));
+  if (localCluster === undefined) return [...machines.keys()].filter((host) => host.startsWith('cp-') && isOurs(host));
   return localCluster.nodes.flatMap(({ name, role }) => (role === 'control-plane' ? name : []));
 }
 

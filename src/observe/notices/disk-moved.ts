@@ -9,7 +9,8 @@ export const diskMoved: NoticeRule = {
     const places = new Map<string, string>();
     return {
       record(event) {
-        if (event.kind !== 'note' || event.note.type !== 'disk' || event.note.state !== 'attached') return undefined;
+        if (event.kind !== 'note' || event.note.type !== 'disk') return undefined;
+        // A snapshot's disks are attached from the start, so their first note is a detachment.
         const { disk, machine } = event.note;
         const before = places.get(disk) ?? machine;
         places.set(disk, machine);

@@ -1,6 +1,7 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import { UNGUARDED, type Guard } from '../guard.ts';
+import { isSnapshotRestore } from '../store/snapshot-start.ts';
 import { createStore, foldStore, NO_CHANGES, type Change } from '../store/store.ts';
 import { kindPrefix } from '../store/stored.ts';
 import { NOTICE_RULES } from './index.ts';
@@ -46,9 +47,14 @@ export class NoticeFinder {
     const isNewCluster = event.kind === 'note' && event.note.type !== 'etcd.restored' && this.store.revision < revision;
     if (isNewCluster)
       for (const watch of [...this.#readers.values()].flat()) watch.watcher = watch.rule.watch(this.store);
+    // The watchers learn the objects of a snapshot, but none of them is news.
+    const isSilent = isSnapshotRestore(event);
     for (const change of isNewCluster ? NO_CHANGES : changes)
       for (const { rule, watcher } of this.#readers.get(kindPrefix(change.key)) ?? [])
-        this.#report(rule, at, () => watcher.change?.(change));
+        this.#report(rule, at, () => {
+          const finding = watcher.change?.(change);
+          return isSilent ? undefined : finding;
+        });
     const readers = this.#readers.get(event.kind === 'note' ? event.note.type : event.kind);
     if (readers !== undefined)
       for (const { rule, watcher } of readers) this.#report(rule, at, () => watcher.record?.(event));

@@ -4,7 +4,7 @@ import { PERSISTENT_VOLUME, PERSISTENT_VOLUME_CLAIM, VOLUME_ATTRIBUTES_CLASS } f
 import type { AdmissionPlugin } from '../server.ts';
 import { withMetadata } from '../storage/objects.ts';
 
-const FINALIZERS: ReadonlyMap<Kind, string> = new Map([
+export const PROTECTION_FINALIZERS: ReadonlyMap<Kind | undefined, string> = new Map([
   [PERSISTENT_VOLUME, 'kubernetes.io/pv-protection'],
   [PERSISTENT_VOLUME_CLAIM, 'kubernetes.io/pvc-protection'],
   [VOLUME_ATTRIBUTES_CLASS, 'kubernetes.io/vac-protection'],
@@ -14,7 +14,7 @@ const FINALIZERS: ReadonlyMap<Kind, string> = new Map([
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   admit(_server, { operation, kind, subresource }, object) {
-    const finalizer = FINALIZERS.get(kind);
+    const finalizer = PROTECTION_FINALIZERS.get(kind);
     const { finalizers = [] } = object.metadata;
     if (finalizer === undefined || operation !== 'CREATE' || subresource !== '') return object;
     return finalizers.includes(finalizer) ? object : withMetadata(object, { finalizers: [...finalizers, finalizer] });
