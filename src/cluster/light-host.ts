@@ -1,16 +1,19 @@
 import { isConditionTrue } from '../api/conditions.ts';
 import { isPodReady } from '../api/pods.ts';
+import { ClusterDefaults } from '../api/ports.ts';
 import type { Node, Pod } from '../api/types.gen.ts';
 import type { LightSettings } from '../contracts/light-node.ts';
 import type { Snapshot } from '../contracts/snapshot.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
-import type { Topology } from './topology.ts';
+import { podCidrOf, type Topology } from './topology.ts';
 
 /** Turns a full worker into a light one, which has only sshd and the kubelet in its light mode. */
-export function lightHost(full: HostSpec, { machines, snapshot }: Topology): HostSpec {
+export function lightHost(full: HostSpec, topology: Topology): HostSpec {
+  const { machines, snapshot } = topology;
   const described = machines?.find(({ name }) => name === full.name);
   const health = snapshot && healthIn(snapshot).get(full.name);
   const light: LightSettings = {
+    networks: [podCidrOf(topology), ClusterDefaults.serviceCidr],
     ...(described && { labels: described.labels, taints: described.taints, allocatable: described.allocatable }),
     ...(health && { unready: health.unready, pressures: health.pressures }),
   };

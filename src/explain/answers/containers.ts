@@ -16,7 +16,7 @@ export function simulationOf({ sandboxes }: World, uid: string, pod?: Partial<Po
   const containers = [...(sandboxes.get(uid)?.containers ?? [])];
   const specs = [...(pod?.spec?.initContainers ?? []), ...(pod?.spec?.containers ?? [])];
   return containers.flatMap(([name, { simulated, standInPorts = [] }]) => {
-    if (simulated === undefined) return [];
+    if (simulated === undefined || simulated === 'light') return [];
     const which = containers.length > 1 ? `Container ${name}: ` : '';
     const image = specs.find((spec) => spec.name === name)?.image ?? 'this program';
     if (simulated === 'model')

@@ -1,6 +1,7 @@
 import { SECOND, type Micros } from '../../sim/env.ts';
 import { PREFIX } from '../../observe/store/stored.ts';
 import type { World } from '../../observe/model/world.ts';
+import { isLight } from '../../observe/model/light-nodes.ts';
 import { machineOf } from '../../observe/model/node-names.ts';
 import { leaderBlocker, processBlocker, writeBlocker, type Blocker } from './blockers.ts';
 
@@ -27,7 +28,7 @@ const kubeletWrites = (world: World, node: string): Blocker | undefined =>
   writeBlocker(world, machineOf(world, node), 'kubelet');
 const kubeletWorks = (world: World, node: string): Blocker | undefined =>
   processBlocker(world, machineOf(world, node), 'kubelet') ??
-  processBlocker(world, machineOf(world, node), 'containerd');
+  (isLight(world, machineOf(world, node)) ? undefined : processBlocker(world, machineOf(world, node), 'containerd'));
 
 const DUTIES = {
   'node lease': {

@@ -15,6 +15,10 @@ import type { PodWorkers } from './pod-workers.ts';
 const SYSTEM_CRITICAL = 2_000_000_000;
 const MESSAGE = 'Pod was terminated in response to imminent node shutdown.';
 
+export const SHUTDOWN_REJECTION = { reason: 'NodeShutdown', message: 'Pod was rejected as the node is shutting down.' };
+export const endedByShutdown = (status: PodStatus, now: Micros): PodStatus =>
+  disrupted(status, 'Terminated', MESSAGE, now);
+
 export class NodeShutdown implements Shutdown {
   readonly #env: Env;
   /** Uids of the pods that it ends. */
@@ -32,9 +36,7 @@ export class NodeShutdown implements Shutdown {
   }
 
   admit(): Rejection | undefined {
-    return this.#active
-      ? { reason: 'NodeShutdown', message: 'Pod was rejected as the node is shutting down.' }
-      : undefined;
+    return this.#active ? SHUTDOWN_REJECTION : undefined;
   }
 
   /** `report`: tells the API that the node is not ready any more. */
@@ -81,6 +83,6 @@ export class NodeShutdown implements Shutdown {
   /** Adds the reason to a pod's last status. */
   conclude(pod: Pod, status: PodStatus): PodStatus {
     if (!this.#ended.has(uidOf(pod))) return status;
-    return disrupted(status, 'Terminated', MESSAGE, this.#env.now());
+    return endedByShutdown(status, this.#env.now());
   }
 }

@@ -1,19 +1,16 @@
 // The only program of a light node. It talks to the API server as a kubelet does, but starts no containers. KWOK has the same idea.
-import { CriSocket, type CriError } from '../../api/protocols/cri.ts';
-import { Ports } from '../../api/ports.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { createInformer } from '../../client/create-informer.ts';
 import { recordedClient } from '../../client/recorded-client.ts';
 import { Nodes } from '../../client/resources.ts';
-import { lightNodeText, type LightSettings } from '../../contracts/light-node.ts';
-import type { Env } from '../../sim/env.ts';
-import { serveHttp } from '../../sim/net/http-server.ts';
+import type { LightSettings } from '../../contracts/light-node.ts';
+import { SECOND, type Env } from '../../sim/env.ts';
 import type { NodeAgent } from '../kubelet/context.ts';
 import { connect, kubeletThat, LIMITS } from '../kubelet/kubelet.ts';
 import { NodeLease } from '../kubelet/node-lease.ts';
-import { plain } from '../kubelet/server/exchange.ts';
-import { keepNode } from './keep-node.ts';
+import { LightNode } from './light-node.ts';
 import { LightPods } from './light-pods.ts';
+import { refuseRequests } from './refuse-requests.ts';
 
 const BOOTS_FILE = '/var/lib/kubelet/boots';
 
@@ -26,9 +23,14 @@ export const lightKubelet = kubeletThat((env, config, api) => {
   const agent: NodeAgent = { env, config, client, heartbeat, node };
   const boot = countBoots(env);
   const pods = new LightPods(agent, boot, settings.unready ?? []);
-  env.onSignal(() => env.exit(0));
-  refuseRequests(env, config.nodeName);
-  env.spawn(() => keepNode(agent, settings, boot, () => pods.volumesInUse()));
+  const ownNode = new LightNode(agent, settings, boot, () => pods.volumesInUse());
+  env.onSignal((signal) => {
+    if (signal !== 'SIGPWR' || config.shutdownGracePeriod === 0) return env.exit(0);
+    env.spawn(() => ownNode.shutDown());
+    env.after(Math.min(pods.shutDown() + SECOND, config.shutdownGracePeriod), () => env.exit(0));
+  });
+  refuseRequests(agent, settings.networks);
+  env.spawn(() => ownNode.keep());
   env.spawn(() => new NodeLease(agent).keep());
   node.start();
   return connection;
@@ -41,12 +43,4 @@ function countBoots(env: Env): number {
   env.disk.write(BOOTS_FILE, `${count + 1} ${env.uptime()}`);
   env.disk.fsync(() => undefined);
   return count + 1;
-}
-
-/** Tells `kubectl exec`, `logs`, `port-forward` and crictl why they get nothing. */
-function refuseRequests(env: Env, node: string): void {
-  const message = lightNodeText(node);
-  serveHttp(env, `0.0.0.0:${Ports.kubelet}`, (exchange) => plain(exchange, 400, message), { protocol: 'kubelet' });
-  const error: CriError = { code: 'Unimplemented', message };
-  serveHttp(env, CriSocket, (exchange) => exchange.respond(500, JSON.stringify(error)), { protocol: 'cri' });
 }

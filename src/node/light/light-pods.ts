@@ -12,6 +12,7 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import { admit, rejectedStatus } from '../kubelet/admission.ts';
 import type { NodeAgent } from '../kubelet/context.ts';
 import { uidOf } from '../kubelet/format.ts';
+import { SHUTDOWN_REJECTION } from '../kubelet/node-shutdown.ts';
 import { statusPatch } from '../kubelet/status-manager.ts';
 import { ClaimError, volumeOfClaim } from '../kubelet/volumes/claims.ts';
 import { readyDelay, startDelay, stopDelay } from './delays.ts';
@@ -51,6 +52,7 @@ export class LightPods {
   readonly #informer: Informer<Pod>;
   readonly #queue: WorkQueue;
   readonly #sandboxes: Sandboxes;
+  #isShuttingDown = false;
 
   constructor(agent: NodeAgent, boot: number, frozen: readonly string[]) {
     const { env, client, config, node } = agent;
@@ -64,7 +66,7 @@ export class LightPods {
       if (old !== undefined && old.metadata.uid !== pod?.metadata.uid) this.#forget(uidOf(old));
       if (pod !== undefined) this.#see(pod);
     });
-    this.#informer.whenSynced(() => this.#sandboxes.keepOnly(this.#residents));
+    this.#informer.whenSynced(() => this.#sandboxes.cleanUp());
     node.whenSynced(() => this.#informer.start());
     node.onChange(() => {
       for (const [uid, { stage }] of this.#residents) if (stage === 'waiting') this.#queue.add(uid);
@@ -77,6 +79,13 @@ export class LightPods {
     if (!this.#informer.synced || active.some(({ stage, volumes }) => stage === 'running' && !volumes))
       return undefined;
     return [...new Set(active.flatMap(({ volumes = [] }) => volumes))].sort(compareStrings);
+  }
+
+  /** Stops all Pods, and returns how long that takes. */
+  shutDown(): Micros {
+    this.#isShuttingDown = true;
+    for (const uid of this.#residents.keys()) this.#queue.add(uid);
+    return Math.max(0, ...[...this.#residents.values()].map(({ pod }) => stopDelay(pod)));
   }
 
   #see(pod: Pod): void {
@@ -136,7 +145,7 @@ export class LightPods {
       .filter(({ stage }) => stage !== 'new' && stage !== 'stopping' && stage !== 'ended')
       .map(({ pod }) => pod);
     const { pod } = resident;
-    const rejection = admit(pod, others, node.get(config.nodeName));
+    const rejection = this.#isShuttingDown ? SHUTDOWN_REJECTION : admit(pod, others, node.get(config.nodeName));
     if (rejection !== undefined)
       await this.#patch(resident, statusPatch(pod.status ?? {}, rejectedStatus(pod, rejection, env.now())));
     resident.stage = rejection === undefined ? 'waiting' : 'ended';
@@ -163,7 +172,7 @@ export class LightPods {
     const enter = (stage: Stage, delay: Micros): void =>
       void Object.assign(resident, { stage, until: env.uptime() + delay });
     const isDue = (stage: Stage): boolean => resident.stage === stage && resident.until <= env.uptime();
-    const ends = pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod);
+    const ends = pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod) || this.#isShuttingDown;
     if (ends && resident.stage !== 'stopping' && resident.stage !== 'ended') {
       enter('stopping', resident.containers.state === 'running' ? stopDelay(pod) : 0);
       this.#sandboxes.note(uidOf(pod), 'stopping');
@@ -206,7 +215,7 @@ export class LightPods {
     if (stage === 'running' && isPodReady(pod) && bootOf(pod.status?.containerStatuses?.[0]) === undefined) return;
     const podIP = this.#sandboxes.addressOf(uidOf(pod)) ?? pod.status?.podIP;
     const facts = { containers, hostIP: config.nodeIp, podIP, boot: this.#boot, now: env.now() };
-    await this.#patch(resident, lightPatch(pod, facts));
+    await this.#patch(resident, lightPatch(pod, { ...facts, isShuttingDown: this.#isShuttingDown }));
   }
 
   async #patch({ pod }: Resident, status: unknown): Promise<void> {

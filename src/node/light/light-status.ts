@@ -4,6 +4,7 @@ import type { Container, ContainerState, ContainerStatus, Pod, PodCondition, Pod
 import { formatTime } from '../../lib/time.ts';
 import type { Micros } from '../../sim/env.ts';
 import { uidOf } from '../kubelet/format.ts';
+import { endedByShutdown } from '../kubelet/node-shutdown.ts';
 import { withConditions } from '../kubelet/pod-conditions.ts';
 import { statusPatch } from '../kubelet/status-manager.ts';
 
@@ -18,6 +19,7 @@ export interface StatusFacts {
   readonly hostIP: string;
   readonly podIP: string | undefined;
   readonly boot: number;
+  readonly isShuttingDown: boolean;
   readonly now: Micros;
 }
 
@@ -49,7 +51,11 @@ export function lightPatch(pod: Pod, facts: StatusFacts): Readonly<Record<string
     containerStatuses: spec.containers.map((container) => containerStatus(pod, container, facts)),
     conditions: [...gates, ...(old.conditions ?? [])],
   };
-  const patch = statusPatch(old, withConditions(pod, status, containers.state === 'running', now));
+  const full = withConditions(pod, status, containers.state === 'running', now);
+  const patch = statusPatch(
+    old,
+    facts.isShuttingDown && containers.state === 'ended' ? endedByShutdown(full, now) : full,
+  );
   if (gates.length === 0) return patch;
   return { ...patch, conditions: [...gates, ...((patch?.['conditions'] ?? []) as PodCondition[])] };
 }

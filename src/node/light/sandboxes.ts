@@ -59,7 +59,8 @@ export class Sandboxes {
     const ids = pod.spec.containers.map(({ name }) => [name, containerId(pod, name, this.#boot)] as const);
     const sandbox = { pod: podPath(pod), ip, containers: Object.fromEntries(ids) };
     this.#sandboxes.set(uid, sandbox);
-    env.disk.write(RECORDS + uid, JSON.stringify(sandbox));
+    if (ip !== undefined && ip !== env.ip) env.net.addAddress(ip);
+    env.disk.write(RECORDS + uid, `${sandbox.pod} ${ip ?? ''}`);
     env.trace({ type: 'pod.sandbox', pod: sandbox.pod, uid, node: env.host, state: 'ready', ...(ip && { ip }) });
   }
 
@@ -72,22 +73,27 @@ export class Sandboxes {
   }
 
   remove(uid: string): void {
-    const { env } = this.#agent;
     const sandbox = this.#sandboxes.get(uid);
     if (sandbox === undefined) return;
     this.note(uid, 'exited');
     this.#sandboxes.delete(uid);
-    env.disk.remove(RECORDS + uid);
-    env.trace({ type: 'pod.sandbox', pod: sandbox.pod, uid, node: env.host, state: 'gone' });
+    this.#release(uid, sandbox);
   }
 
-  keepOnly(pods: ReadonlyMap<string, unknown>): void {
+  /** Releases what an earlier kubelet has left and this one hasn't taken over. */
+  cleanUp(): void {
     const { disk } = this.#agent.env;
     for (const path of disk.list(RECORDS)) {
       const uid = path.slice(RECORDS.length);
-      if (pods.has(uid)) continue;
-      this.#sandboxes.set(uid, JSON.parse(disk.read(path) ?? '') as Sandbox);
-      this.remove(uid);
+      const [pod = '', ip] = disk.read(path)?.trim().split(' ') ?? [];
+      if (!this.#sandboxes.has(uid)) this.#release(uid, { pod, ip });
     }
+  }
+
+  #release(uid: string, { pod, ip }: Omit<Sandbox, 'containers'>): void {
+    const { env } = this.#agent;
+    if (ip !== undefined && ip !== env.ip) env.net.releaseAddress(ip);
+    env.disk.remove(RECORDS + uid);
+    env.trace({ type: 'pod.sandbox', pod, uid, node: env.host, state: 'gone' });
   }
 }

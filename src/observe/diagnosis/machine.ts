@@ -5,6 +5,7 @@ import { COMPONENTS } from '../model/leaders.ts';
 import { readAs } from '../store/stored.ts';
 import type { FaultSpan } from '../model/spans.ts';
 import type { Cause, World } from '../model/world.ts';
+import { isLight } from '../model/light-nodes.ts';
 import { machineReady } from '../model/pods.ts';
 import { nodeKeyOf, nodeNameOf } from '../model/node-names.ts';
 import { blamed, blamedForWrite, inOrder } from './blame.ts';
@@ -27,7 +28,7 @@ export function diagnoseMachine(records: Observed, host: string): Hindrance | un
   }
   const found =
     diagnoseProgram(records, host, 'kubelet') ??
-    diagnoseProgram(records, host, 'containerd') ??
+    (isLight(world, host) ? undefined : diagnoseProgram(records, host, 'containerd')) ??
     clockSetBack(records, host) ??
     diagnoseClock(records, host);
   if (found !== undefined) return found;

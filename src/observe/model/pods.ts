@@ -3,6 +3,7 @@ import type { Pod, PodCondition } from '../../api/types.gen.ts';
 import type { Micros } from '../../sim/env.ts';
 import { revisionOf } from './colours.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
+import { isLight } from './light-nodes.ts';
 import { residentsOf } from './residents.ts';
 import { isOutdated, versionsOf, type Versions } from './versions.ts';
 import type { ContainerState, MachineState, Residents, SandboxState, StoredObject, World } from './world.ts';
@@ -140,12 +141,13 @@ function viewsOf(world: World, host: string, pods: readonly StoredObject[]): Pod
   const views: PodView[] = [];
   const versions = versionsOf(world);
   const known = new Set<string>();
+  const light = isLight(world, host);
   for (const stored of pods) {
     const identity = { ...identityOf(stored), node: host };
     known.add(identity.uid);
     const sandbox = world.sandboxes.get(identity.uid);
     const old = isOutdated(versions, identity.controller, identity.hash);
-    const shape = withReport(realShape(world, identity, sandbox), readAs('pods', stored));
+    const shape = withReport(realShape(world, identity, sandbox), readAs('pods', stored), light);
     views.push({ ...identity, old, shape, standIn: hasStandIn(sandbox) });
   }
   for (const sandbox of residentsOf(world, host).sandboxes)
@@ -298,7 +300,7 @@ function realShape(world: World, pod: Pick<Identity, 'node' | 'containers'>, san
 }
 
 /** A runtime knows nothing of probes and keeps no failed pulls. The last report of the kubelet adds them. */
-function withReport(shape: PodShape, pod: Partial<Pod>): PodShape {
+function withReport(shape: PodShape, pod: Partial<Pod>, light: boolean): PodShape {
   // The kubelet has refused this pod, so it never starts.
   if (shape === 'pending' && pod.status?.phase === 'Failed') return 'unknown';
   if (shape === 'pending') return containerProblemOf(pod)?.kind === 'no-image' ? 'pull' : shape;
@@ -306,6 +308,8 @@ function withReport(shape: PodShape, pod: Partial<Pod>): PodShape {
   // Not the Ready condition itself: the control plane turns that off for a silent node, whose pods may work well.
   if (readyCondition(pod)?.reason === 'ReadinessGatesNotReady') return 'unready';
   const reports = statusesOf(pod);
+  // A snapshot's Pod can be unready without a probe, for example because it crashes.
+  if (light && reports.some(({ ready }) => !ready)) return 'unready';
   const sidecars = (pod.spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
   const fails = [...sidecars, ...(pod.spec?.containers ?? [])].some(
     ({ name, readinessProbe, startupProbe }) =>

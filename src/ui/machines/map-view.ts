@@ -1,6 +1,7 @@
 // What the map shows of each machine. A view stays the same object while nothing in it changes, so React skips its card.
 import { findKubernetesRelease, type KubernetesRelease } from '../../api/releases.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
+import { isLight } from '../../observe/model/light-nodes.ts';
 import { etcdLeader, leaseOf, processOf, skipsElection } from '../../observe/model/leaders.ts';
 import { podsOn } from '../../observe/model/pods.ts';
 import { residentsOf } from '../../observe/model/residents.ts';
@@ -192,7 +193,7 @@ function troubleOf(world: World, host: string, isCutOff: boolean, now: Micros): 
 
 function partsOf(world: World, { name: host, role }: MachineInfo, now: Micros): MachineView['parts'] {
   const programs = {
-    worker: NODE_PROGRAMS,
+    worker: isLight(world, host) ? ['kubelet'] : NODE_PROGRAMS,
     etcd: ['etcd'],
     'control-plane': ['kube-apiserver', 'etcd', ...ELECTED, ...NODE_PROGRAMS],
   }[role as string];

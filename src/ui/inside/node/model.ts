@@ -3,6 +3,8 @@ import type { Pod } from '../../../api/types.gen.ts';
 import { answerOfPod } from '../../../explain/answers/pod.ts';
 import { reportOf } from '../../../observe/diagnosis/pod-report.ts';
 import { MAX_LIFECYCLE_ENTRIES, type LifecycleEntry } from '../../../observe/model/pod-lifecycles.ts';
+import { lightNodeText } from '../../../contracts/light-node.ts';
+import { isLight } from '../../../observe/model/light-nodes.ts';
 import { runtimeUid } from '../../../observe/model/sandboxes.ts';
 import { hostOf } from '../../../observe/model/world.ts';
 import { machineOfPod } from '../../../observe/model/node-names.ts';
@@ -46,6 +48,11 @@ export function nodeStory(records: Records, id: string | undefined): NodeStory {
   const subjects = pods.slice(0, MAX_SUBJECTS);
   const subject = pods.find((other) => id === undefined || other.id === id || other.node === id);
   const pod = subject && lastVersion(records, subject);
+  const host = subject?.node ?? id ?? '';
+  if (isLight(world, host)) {
+    const steps = [{ title: 'There is no runtime to show.', text: lightNodeText(host), entries: [] }];
+    return { subjects, subject: undefined, neighbours: [], steps };
+  }
   if (subject === undefined || pod === undefined) {
     const text =
       id === undefined
