@@ -239,6 +239,7 @@ const replayer: Replayer = {
   findChange: async (...args) => (await import('../src/ui/proof/prover.ts')).findChangeInWorker(...args),
   grade: async (task) => (await import('../src/course/homework/replay.ts')).gradeWork(task),
   drill: async (job) => (await import('../src/drill/job.ts')).runJob(job),
+  tryFault: async (job) => (await import('../src/drill/snapshot/job.ts')).runTrial(job),
   fix: async (input, before, drill, onProgress) =>
     (await import('../src/drill/fix/fix.ts')).fixDrill(input, drill, { before, onProgress }),
   checkLesson: async (...args) => (await import('../src/course/check/check.ts')).checkLesson(...args),

@@ -35,10 +35,13 @@ const COMMANDS: readonly Command[] = [
   {
     name: 'drill',
     usage:
-      'PATH… [-f VALUES] [--set KEY=VALUE] [--fix [--write]] [--strict] [--verbose] [--only NAME,…] [--seed 1] [--kubernetes-version 1.36] [--jobs N] [--json] [--junit FILE] [--sarif FILE] [--report FILE.md] [--save DIR]',
+      'PATH…|--snapshot FILE [-f VALUES] [--set KEY=VALUE] [--fix [--write]] [--strict] [--verbose] [--only NAME,…] [--seed 1] [--kubernetes-version 1.36] [--jobs N] [--json] [--junit FILE] [--sarif FILE] [--report FILE.md] [--save DIR]',
     summary:
       'Tests your manifests against eight failures. PATH is a file, folder, kustomization or Helm chart, or - for stdin. Exits with code 0 if the application survives, 1 if it fails, and 2 if something was not judged.',
     flags: [
+      ['--snapshot FILE', 'Instead of manifests, try each zone outage, power cut'],
+      ['', 'and drain on a dump of your cluster. With it, --only'],
+      ['', 'takes zone, machine and drain.'],
       ['--fix', 'Print one patch, tested by another drill.'],
       ['--write', 'With --fix, also apply the patch to your files.'],
       ['--strict', 'Exit with code 1 if there are warnings.'],
@@ -60,8 +63,10 @@ const COMMANDS: readonly Command[] = [
     ],
     errorCode: 2,
     async run(words) {
-      const { drillInThreads } = await import('../library/drill/threads.ts');
-      process.exitCode = await (await import('./commands/drill.ts')).drillFiles(words, drillInThreads);
+      const { drillInThreads, trialsInThreads } = await import('../library/drill/threads.ts');
+      process.exitCode = words.some((word) => /^--snapshot(=|$)/.test(word))
+        ? await (await import('./commands/drill-snapshot.ts')).drillSnapshot(words, trialsInThreads)
+        : await (await import('./commands/drill.ts')).drillFiles(words, drillInThreads);
     },
   },
   {

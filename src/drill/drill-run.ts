@@ -5,6 +5,7 @@ import type { GodView } from '../observe/god-view.ts';
 import type { VisitRecord } from '../observe/model/history.ts';
 import { RunObserver } from '../observe/model/observer.ts';
 import { StoryWriter } from '../observe/story/writer.ts';
+import { withNeededFormat } from '../recording/format.ts';
 import { BUILD } from '../sim/build.ts';
 import { MILLISECOND, MINUTE, type Micros } from '../sim/env.ts';
 import type { Recording } from '../sim/session.ts';
@@ -110,12 +111,17 @@ export class DrillRun {
     return this.#cluster.save(path, text);
   }
 
+  /** Types a line on the laptop, without waiting for it. */
+  enter(line: string): void {
+    this.view.sessions.set(SESSION, { text: '', prompt: false });
+    this.#send({ session: SESSION, kind: 'line', text: line });
+  }
+
   /** Types a line on the laptop and waits for its end, for `limit`, or until `givesUp` holds. */
   async type(line: string, limit: Micros = 2 * MINUTE, shouldAbort = () => false): Promise<LineResult> {
     const end = this.now + limit;
     const hasEnded = () => this.view.sessions.get(SESSION)?.prompt === true;
-    this.view.sessions.set(SESSION, { text: '', prompt: false });
-    this.#send({ session: SESSION, kind: 'line', text: line });
+    this.enter(line);
     do await this.#cluster.runAnswering(hasEnded, POLL_INTERVAL);
     while (!hasEnded() && this.now < end && !shouldAbort());
     const output = this.view.sessions.get(SESSION)?.text ?? '';
@@ -148,7 +154,7 @@ export class DrillRun {
     const { kernel } = this.#cluster;
     const story = new StoryWriter(this.#story.story());
     for (const notice of this.model.history.notices.items) story.notice(notice);
-    return {
+    return withNeededFormat({
       format: 'kubarium/2',
       build: BUILD,
       seed: this.#seed,
@@ -159,6 +165,6 @@ export class DrillRun {
       until: this.now,
       hash: kernel.hash(),
       story: story.story(),
-    };
+    });
   }
 }

@@ -16,6 +16,8 @@ import type {
   DrillOptions,
   DrillReport,
   ReplayResult,
+  SnapshotDrillOptions,
+  SnapshotDrillReport,
   WhyOptions,
   WhyReport,
 } from './types.ts';
@@ -26,6 +28,7 @@ export type {
   ClusterOptions,
   DrilledCell,
   DrilledFailure,
+  DrilledFault,
   DrillFix,
   DrillLocation,
   DrillNotice,
@@ -35,6 +38,8 @@ export type {
   Duration,
   Kubeconfig,
   ReplayResult,
+  SnapshotDrillOptions,
+  SnapshotDrillReport,
   Survival,
   TestedChange,
   TimeoutOptions,
@@ -60,8 +65,18 @@ export async function why(text: string, options?: WhyOptions): Promise<WhyReport
 }
 
 /** Tries each failure on an application, in several threads. Rejects a path that cannot be read. */
-export async function drill(input: string | readonly string[] | DrillOptions): Promise<DrillReport> {
-  const options: DrillOptions = typeof input === 'string' || 'length' in input ? { paths: [input].flat() } : input;
+export function drill(input: string | readonly string[] | DrillOptions): Promise<DrillReport>;
+/** Tries each zone outage, power cut and drain on a snapshot of a cluster. Rejects a snapshot that cannot be read. */
+export function drill(options: SnapshotDrillOptions): Promise<SnapshotDrillReport>;
+export async function drill(input: string | readonly string[] | DrillOptions | SnapshotDrillOptions) {
+  const options = typeof input === 'string' || 'length' in input ? { paths: [input].flat() } : input;
+  const { jobs } = options as DrillOptions;
+  if (jobs !== undefined && (!Number.isInteger(jobs) || jobs < 1))
+    throw new Error(`jobs must be a whole number of at least 1: got ${jobs}`);
+  return 'snapshot' in options ? (await import('./drill/snapshot.ts')).drillSnapshot(options) : drillManifests(options);
+}
+
+async function drillManifests(options: DrillOptions): Promise<DrillReport> {
   const { paths = [], files = {}, signal, strict, jobs, fix, kubernetesVersion: version, ...rest } = options;
   const { values, set, setString, setJson, release, namespace, ...choices } = rest;
   const unknown = Object.keys(choices).find((key) => key !== 'only' && key !== 'seed');
@@ -73,8 +88,6 @@ export async function drill(input: string | readonly string[] | DrillOptions): P
   for (const [name, list = []] of Object.entries(lists))
     if (!Array.isArray(list) || list.some((item) => typeof item !== 'string'))
       throw new Error(`${name} must be a list of strings`);
-  if (jobs !== undefined && (!Number.isInteger(jobs) || jobs < 1))
-    throw new Error(`jobs must be a whole number of at least 1: got ${jobs}`);
   const kubernetesVersion = parseMinorVersion(version ?? LATEST_VERSION, 'kubernetesVersion');
   const { drillInThreads } = await import('./drill/threads.ts');
   const run = (drillInput: DrillInput) => drillInThreads(drillInput, { jobs, cancel: signal });

@@ -13,13 +13,16 @@ const resourceLimits = { maxYoungGenerationSizeMb: 48, maxOldGenerationSizeMb: 2
 const THREAD_BYTES = 2 ** 30;
 const MAIN_BYTES = 256 * 2 ** 20;
 
-/** As many of the wanted threads as fit in memory, but at least one. */
-function affordableThreads(wanted: number): number {
+/** The bytes that all threads may take together. */
+export function threadMemory(): number {
   // macOS doesn't count its file cache as free, and neither does `process.availableMemory` in a container.
   const free = process.platform === 'darwin' ? totalmem() / 2 : freemem();
-  const bytes = Math.min(free, process.constrainedMemory() || Infinity);
-  return Math.max(1, Math.min(wanted, Math.floor((bytes - MAIN_BYTES) / THREAD_BYTES)));
+  return Math.min(free, process.constrainedMemory() || Infinity) - MAIN_BYTES;
 }
+
+/** As many of the wanted threads as fit in memory, but at least one. */
+const affordableThreads = (wanted: number): number =>
+  Math.max(1, Math.min(wanted, Math.floor(threadMemory() / THREAD_BYTES)));
 
 /**
  * Call it at the top level of the module at `url`. Each thread loads that module again, and then does the work.

@@ -255,3 +255,35 @@ export interface DrilledFailure extends Survival {
   /** The worst run as the text of a `.kubarium.json` file. */
   readonly recording?: string;
 }
+
+export interface SnapshotDrillOptions extends Pick<DrillOptions, 'seed' | 'strict' | 'jobs'> {
+  /** As for `createCluster`. */
+  readonly snapshot: string | object;
+  /** Default: all three. */
+  readonly only?: readonly DrilledFault['failure'][];
+  /** Stops the drill, which then resolves to the results so far. */
+  readonly signal?: AbortSignal;
+}
+
+/** The result of simulating a cluster's scheduling, not its programs. */
+export interface SnapshotDrillReport extends Survival, Pick<DrillVerdict, 'status'> {
+  /** The worst comes first. */
+  readonly faults: readonly DrilledFault[];
+  /** The rule, and what is missing from the snapshot or isn't simulated. */
+  readonly assumptions: readonly string[];
+}
+
+export interface DrilledFault {
+  readonly failure: 'zone' | 'machine' | 'drain';
+  /** A zone or a node. */
+  readonly target: string;
+  readonly status: 'failed' | 'not-judged' | 'warning' | 'passed' | 'untried';
+  readonly outcome: string;
+  /** The affected workloads, grouped by what became of them. */
+  readonly details: readonly {
+    readonly title: string;
+    readonly items: readonly { readonly subject: string; readonly text: string }[];
+  }[];
+  /** The simulated time until the cluster had settled. */
+  readonly seconds: number;
+}

@@ -11,30 +11,40 @@ import type { Words } from '../../lib/node-arguments.ts';
 import type { Recording } from '../../sim/session.ts';
 
 export function writeReports(flags: Words['flags'], result: DrillResult, fix?: FixOutcome): void {
-  const [junit, sarif, report, folder] = ['junit', 'sarif', 'report', 'save'].map((name) => flags.get(name));
   const strict = flags.has('strict');
-  if (junit !== undefined) write(junit, junitOf(result, strict, existsSync));
-  if (sarif !== undefined) write(sarif, sarifOf(result, strict, existsSync));
-  if (report !== undefined) {
-    const markdown = markdownOf(result, strict, fix);
-    // Other commands of the same step write to the summary too.
-    if (resolve(report) === resolve(process.env['GITHUB_STEP_SUMMARY'] ?? '')) write(report, `\n${markdown}\n`, 'a');
-    else write(report, markdown);
-  }
-  if (folder !== undefined) saveRuns(folder, result);
-}
-
-function saveRuns(folder: string, { obstacle, failures }: DrillResult): void {
-  const save = (name: string, recording: Recording | undefined): void => {
-    if (recording !== undefined) write(join(folder, `${name}.kubarium.json`), JSON.stringify(recording));
-  };
-  save('start', obstacle?.recording);
-  for (const failure of failures) {
-    save(failure.name, failure.recording);
+  writeReportFiles(flags, {
+    junit: () => junitOf(result, strict, existsSync),
+    sarif: () => sarifOf(result, strict, existsSync),
+    markdown: () => markdownOf(result, strict, fix),
+  });
+  saveRun(flags, 'start', result.obstacle?.recording);
+  for (const failure of result.failures) {
+    saveRun(flags, failure.name, failure.recording);
     for (const { workload, status, recording } of failure.cells)
       if (status === 'failed' && !deepEqual(recording, failure.recording))
-        save(`${failure.name}.${workload.replace(/[^\w.-]/g, '_')}`, recording);
+        saveRun(flags, `${failure.name}.${workload}`, recording);
   }
+}
+
+export function writeReportFiles(
+  flags: Words['flags'],
+  texts: Readonly<Record<'junit' | 'sarif' | 'markdown', () => string>>,
+): void {
+  const [junit, sarif, report] = ['junit', 'sarif', 'report'].map((name) => flags.get(name));
+  if (junit !== undefined) write(junit, texts.junit());
+  if (sarif !== undefined) write(sarif, texts.sarif());
+  if (report === undefined) return;
+  // Other commands of the same step write to the summary too.
+  const isSummary = resolve(report) === resolve(process.env['GITHUB_STEP_SUMMARY'] ?? '');
+  if (isSummary) write(report, `\n${texts.markdown()}\n`, 'a');
+  else write(report, texts.markdown());
+}
+
+/** Does nothing without `--save`. */
+export function saveRun(flags: Words['flags'], name: string, recording: Recording | undefined): void {
+  const folder = flags.get('save');
+  if (folder === undefined || recording === undefined) return;
+  write(join(folder, `${name.replace(/[^\w.-]/g, '_')}.kubarium.json`), JSON.stringify(recording));
 }
 
 function write(path: string, text: string, flag = 'w'): void {

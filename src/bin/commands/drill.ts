@@ -10,7 +10,6 @@ import {
   type DrillInput,
   type DrillProgress,
   type DrillResult,
-  type FailureName,
   type FixResult,
 } from '../../drill/result.ts';
 import { allCells, drillStatus } from '../../drill/status.ts';
@@ -20,7 +19,8 @@ import { readInput } from '../../library/drill/read-paths.ts';
 import { drillReportOf } from '../../library/drill/report.ts';
 import type { ThreadOptions } from '../../library/drill/threads.ts';
 import { writeFiles } from '../../library/drill/write-files.ts';
-import { printBytes, showProgress, usesColour } from '../output.ts';
+import { printBytes, showProgress } from '../output.ts';
+import { EXIT_CODES, parseRunFlags, SYNTAX, textOptionsOf } from './drill-flags.ts';
 import { writeReports } from './drill-reports.ts';
 
 type Driller = (input: DrillInput, options: ThreadOptions) => Promise<DrillResult>;
@@ -33,19 +33,6 @@ interface Outcome {
   /** The folder that the patch's paths are relative to. */
   readonly root?: string;
 }
-
-const EXIT_CODES = { passed: 0, failed: 1, 'not-judged': 2 };
-const MAX_COLUMNS = 100;
-
-const HELM_FLAGS = ['values', 'set', 'set-string', 'set-json', 'release', 'namespace'];
-const SYNTAX = {
-  flags: ['only', 'seed', 'kubernetes-version', 'jobs', 'junit', 'sarif', 'report', 'save', ...HELM_FLAGS],
-  shorts: { values: 'f', namespace: 'n' },
-  switches: ['json', 'verbose', 'strict', 'fix', 'write'],
-  operands: ['PATH'],
-  takesMore: true,
-  takesStdin: true,
-};
 
 /** Prints the result, and returns the exit code. */
 export async function drillFiles(words: readonly string[], drill: Driller, findFix = fixDrill): Promise<number> {
@@ -62,13 +49,8 @@ export async function drillFiles(words: readonly string[], drill: Driller, findF
 
 function parseOptions(words: readonly string[]) {
   const { flags, lists, operands } = parseWords(words, SYNTAX);
-  const only = flags.get('only')?.split(',').map(parseFailure) ?? FAILURE_NAMES;
-  const seed = flags.get('seed') ?? '1';
-  const jobs = flags.get('jobs');
+  const choices = parseRunFlags(flags, FAILURE_NAMES);
   const readsStdin = operands.includes('-');
-  if (!/^\d{1,15}$/.test(seed)) throw new UsageError(`the seed must be a whole number: got ${seed}`);
-  if (jobs !== undefined && !/^[1-9]\d*$/.test(jobs))
-    throw new UsageError(`--jobs must be a whole number of at least 1: got ${jobs}`);
   if (flags.has('write') && !flags.has('fix')) throw new UsageError('--write needs --fix');
   if (flags.has('write') && readsStdin)
     throw new UsageError('--write cannot edit stdin: pass files, or use --fix alone to print the patch');
@@ -81,16 +63,8 @@ function parseOptions(words: readonly string[]) {
     release: flags.get('release'),
     namespace: flags.get('namespace'),
   };
-  return {
-    flags,
-    paths,
-    helm,
-    readsStdin,
-    only,
-    seed: Number(seed),
-    kubernetesVersion: parseVersion(flags.get('kubernetes-version') ?? LATEST_VERSION),
-    jobs: jobs === undefined ? undefined : Number(jobs),
-  };
+  const kubernetesVersion = parseVersion(flags.get('kubernetes-version') ?? LATEST_VERSION);
+  return { flags, paths, helm, readsStdin, kubernetesVersion, ...choices };
 }
 
 function parseVersion(word: string): MinorVersion {
@@ -99,12 +73,6 @@ function parseVersion(word: string): MinorVersion {
   } catch (error) {
     throw error instanceof Error ? new UsageError(error.message) : error;
   }
-}
-
-function parseFailure(word: string): FailureName {
-  const name = FAILURE_NAMES.find((one) => one === word.trim());
-  if (name === undefined) throw new UsageError(`unknown failure "${word}": --only takes ${FAILURE_NAMES.join(', ')}`);
-  return name;
 }
 
 async function run(
@@ -148,13 +116,7 @@ function outputOf({ result, fix, root }: Outcome, { flags, only, readsStdin }: O
     const withoutRuns = (key: string, value: unknown): unknown => (key === 'recording' ? undefined : value);
     return `${JSON.stringify(drillReportOf(result, only, strict, fix), withoutRuns, 2)}\n`;
   }
-  const options = {
-    columns: Math.min(process.stdout.columns || MAX_COLUMNS, MAX_COLUMNS),
-    colour: usesColour(),
-    isTerminal: process.stdout.isTTY === true,
-    verbose: flags.has('verbose'),
-    strict,
-  };
+  const options = textOptionsOf(flags);
   if (fix === undefined) return resultText(result, options);
   const advice = readsStdin
     ? 'Make the same changes in the chart or files that produced the input.'

@@ -13,7 +13,10 @@ const ELEMENTS: Partial<Record<Check['status'], string>> = {
 
 /** Each cell is a test case, and so is anything else that affects the exit code. Times are simulated seconds. */
 export function junitOf(result: DrillResult, strict = false, exists?: FileTest): string {
-  const checks = checksOf(result, strict, exists);
+  return junitOfChecks(result.name, checksOf(result, strict, exists), assumptionLines(result));
+}
+
+export function junitOfChecks(suite: string, checks: readonly Check[], assumptions: readonly string[]): string {
   const isRemark = ({ status }: Check): boolean => status === 'warning' || status === 'note';
   const cases = checks.filter((check) => !isRemark(check));
   const remarks = checks.filter(isRemark).map((check) => `${check.subject} [${check.rule}] ${locatedText(check)}`);
@@ -22,9 +25,9 @@ export function junitOf(result: DrillResult, strict = false, exists?: FileTest):
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuites>',
-    `  <testsuite name="${escapeXml(result.name)}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${time}">`,
+    `  <testsuite name="${escapeXml(suite)}" tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${time}">`,
     ...cases.flatMap(caseLines),
-    `    <system-out>${[...remarks, ...assumptionLines(result)].map(escapeXml).join('\n')}</system-out>`,
+    `    <system-out>${[...remarks, ...assumptions].map(escapeXml).join('\n')}</system-out>`,
     '  </testsuite>',
     '</testsuites>\n',
   ].join('\n');

@@ -12,7 +12,7 @@ import {
 } from './sections.ts';
 import { CELL_LABELS, locationText, summaryOf, titleOf } from './summary.ts';
 
-const ICONS: Readonly<Record<CellStatus, string>> = {
+export const ICONS: Readonly<Record<CellStatus, string>> = {
   passed: '✅ ',
   failed: '❌ ',
   accepted: '☑️ ',
@@ -33,8 +33,11 @@ export function markdownOf(result: DrillResult, strict = false, fix?: FixOutcome
     ...failureDetails(result).flatMap(({ title, lines }) => [`### ${title}`, bullets(lines.map(escaped))]),
     '</details>',
   ];
-  return `${paragraphs.filter(Boolean).join('\n\n')}\n`.replace(/(?!\r?\n|\t)\p{Cc}/gu, ' ');
+  return documentOf(paragraphs);
 }
+
+export const documentOf = (paragraphs: readonly string[]): string =>
+  `${paragraphs.filter(Boolean).join('\n\n')}\n`.replace(/(?!\r?\n|\t)\p{Cc}/gu, ' ');
 
 function fixParagraphs(fix: FixOutcome, strict: boolean): string[] {
   // The report opens with the files on disk, so this part shows the other side of the patch.
@@ -62,9 +65,9 @@ function matrix(result: DrillResult): string {
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-const bullets = (lines: readonly string[]): string => lines.map((line) => `- ${line}`).join('\n');
+export const bullets = (lines: readonly string[]): string => lines.map((line) => `- ${line}`).join('\n');
 
-const section = (level: string, { title, items }: Section): string =>
+export const section = (level: string, { title, items }: Section): string =>
   `${level} ${title}\n\n${bullets(items.map(itemText))}`;
 
 function itemText({ subject, location, text }: Item): string {

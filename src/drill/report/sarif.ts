@@ -1,8 +1,10 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { FAILURE_TEXTS } from '../failures/texts.ts';
+import { FAILURE_TEXTS, type FailureText } from '../failures/texts.ts';
 import { FAILURE_NAMES, type DrillResult, type FailureName, type SourceLocation } from '../result.ts';
 import { checksOf, type Check, type FileTest } from './checks.ts';
+
+type FailureTexts = Partial<Record<FailureName, FailureText>>;
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -35,12 +37,18 @@ const TITLES: Readonly<Record<Exclude<Check['rule'], FailureName>, string>> = {
 
 /** A result in SARIF 2.1.0, which code scanning shows beside the manifests' lines. */
 export function sarifOf(result: DrillResult, strict = false, exists?: FileTest): string {
-  const checks = checksOf(result, strict, exists).filter(({ status }) => status in LEVELS);
+  return sarifOfChecks(checksOf(result, strict, exists));
+}
+
+/** `texts` replaces the descriptions of some failures. */
+export function sarifOfChecks(all: readonly Check[], texts: FailureTexts = {}): string {
+  const checks = all.filter(({ status }) => status in LEVELS);
+  const rules = [...new Set(checks.map(({ rule }) => rule))].map((id) => ruleOf(id, texts));
   const obstacles = checks.filter(({ rule }) => rule === 'start');
   // Code scanning needs a location for each result.
   const results = checks.flatMap((check) => (check.location ? resultOf(check, check.location) : []));
   const run = {
-    tool: { driver: { name: 'Kubarium', rules: [...new Set(checks.map(({ rule }) => rule))].map(ruleOf) } },
+    tool: { driver: { name: 'Kubarium', rules } },
     invocations: [
       {
         // GitHub refuses to process an unsuccessful run, so it would not show an obstacle that has a location.
@@ -55,9 +63,9 @@ export function sarifOf(result: DrillResult, strict = false, exists?: FileTest):
 
 const isFailure = (rule: string): rule is FailureName => FAILURE_NAMES.some((name) => name === rule);
 
-function ruleOf(id: Check['rule']): object {
+function ruleOf(id: Check['rule'], texts: FailureTexts): object {
   if (!isFailure(id)) return { id, shortDescription: { text: TITLES[id] } };
-  const { title, action, rule } = FAILURE_TEXTS[id];
+  const { title, action, rule } = texts[id] ?? FAILURE_TEXTS[id];
   return {
     id,
     shortDescription: { text: title },

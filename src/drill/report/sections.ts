@@ -131,7 +131,7 @@ function cellNames(cells: readonly CellName[]): string {
     .join('; ');
 }
 
-function groups<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] {
+export function groups<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]][] {
   const byKey = new Map<string, [T, ...T[]]>();
   for (const item of items) {
     const group = byKey.get(keyOf(item));

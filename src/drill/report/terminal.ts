@@ -17,7 +17,7 @@ export interface TextOptions {
 const STYLES = { bold: 1, dim: 2, red: 31, green: 32, yellow: 33, cyan: 36 };
 type Style = keyof typeof STYLES;
 
-const MARKS: Readonly<Record<CellStatus, { readonly text: string; readonly style: Style }>> = {
+export const MARKS: Readonly<Record<CellStatus, { readonly text: string; readonly style: Style }>> = {
   passed: { text: 'pass', style: 'green' },
   failed: { text: 'FAIL', style: 'red' },
   accepted: { text: 'acc.', style: 'cyan' },
@@ -58,14 +58,14 @@ export function fixText(fix: FixOutcome, advice: string, options: TextOptions): 
 /** A manifest's text must not control the terminal. */
 export const printable = (text: string): string => text.replace(/(?!\t)[\p{Cc}\p{Bidi_Control}]/gu, ' ');
 
-const paragraphs = (all: readonly (readonly string[])[]): string =>
+export const paragraphs = (all: readonly (readonly string[])[]): string =>
   all.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n');
 
 const paint = (text: string, style: Style | undefined, { colour }: TextOptions): string =>
   colour && style !== undefined ? `\x1b[${STYLES[style]}m${text}\x1b[0m` : text;
 
 /** Words are never split, so that paths stay clickable. */
-function wrap(text: string, options: TextOptions, indent = '', style?: Style): string[] {
+export function wrap(text: string, options: TextOptions, indent = '', style?: Style): string[] {
   const lines: string[] = [];
   for (const word of printable(text).match(/[^ \t]+/g) ?? []) {
     const last = lines.at(-1);
@@ -120,7 +120,7 @@ function matrix(result: DrillResult, options: TextOptions, corner = 'Workload'):
   ];
 }
 
-function section({ title, items }: Section, options: TextOptions): string[] {
+export function section({ title, items }: Section, options: TextOptions): string[] {
   return [
     paint(`${title}:`, 'bold', options),
     ...items.flatMap(({ subject, location, text }) => [

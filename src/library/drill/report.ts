@@ -4,7 +4,7 @@ import { FAILURE_NAMES, type DrillResult, type FailureName } from '../../drill/r
 import { allCells, drillStatus } from '../../drill/status.ts';
 import type { DrillFix, DrillReport, DrillVerdict } from '../types.ts';
 
-const SURVIVED = { passed: true, failed: false, 'not-judged': null };
+export const SURVIVED = { passed: true, failed: false, 'not-judged': null };
 
 /** The public form of a result. After an obstacle, each failure gives it as its reason. */
 export function drillReportOf(

@@ -1,9 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { markdownOf } from '../../drill/report/markdown.ts';
-import type { DrillResult } from '../../drill/result.ts';
-import { copyText } from '../base/copy-text.ts';
 import { Logo } from '../base/icons.tsx';
-import { download } from '../base/save-file.ts';
 import { useRun, useView } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import { useModal } from '../widgets/use-modal.ts';
@@ -12,7 +9,7 @@ import { useDrill } from './drill-store.ts';
 import css from './drill.module.css';
 import { EditManifests } from './edit-manifests.tsx';
 import { closeDrill } from './open-drill.ts';
-import { DrillButton } from './parts.tsx';
+import { CopyReport, WatchedBar } from './parts.tsx';
 import { ResultScreen } from './result-screen.tsx';
 import { ShareSheet } from './share-sheet.tsx';
 
@@ -21,17 +18,7 @@ const UNSAVED =
 
 export function DrillScreen(): ReactNode {
   const watched = useDrill((state) => state.watched);
-  if (watched === undefined) return <Screen />;
-  return (
-    <section className={css.watching} aria-label="Drill run">
-      <DrillButton isMain autoFocus onClick={watched.leave}>
-        ‹ Back to the drill
-      </DrillButton>
-      <p title={watched.text}>
-        <b>{watched.title}.</b> {watched.text}
-      </p>
-    </section>
-  );
+  return watched === undefined ? <Screen /> : <WatchedBar {...watched} back="Back to the drill" />;
 }
 
 function Screen(): ReactNode {
@@ -72,6 +59,7 @@ function ScreenBar({ close }: { readonly close: () => void }): ReactNode {
   const { screen, work, host } = useDrill();
   const [isSharing, setSharing] = useState(false);
   const attempt = screen === 'result' ? work?.attempt : undefined;
+  const finished = attempt?.status === 'done' ? attempt.result : undefined;
   return (
     <header className={css.bar}>
       <b>
@@ -82,7 +70,7 @@ function ScreenBar({ close }: { readonly close: () => void }): ReactNode {
       </button>
       {work !== undefined && screen !== 'choose' && (
         <>
-          {attempt?.status === 'done' && attempt.result && <CopyReport result={attempt.result} />}
+          {finished && <CopyReport markdown={() => markdownOf(finished)} />}
           <button type="button" onClick={() => useDrill.setState({ screen: 'choose', problem: undefined })}>
             New drill
           </button>
@@ -96,26 +84,5 @@ function ScreenBar({ close }: { readonly close: () => void }): ReactNode {
         Help
       </button>
     </header>
-  );
-}
-
-/** Without the clipboard, the report becomes a file. */
-function CopyReport({ result }: { readonly result: DrillResult }): ReactNode {
-  const [said, say] = useState('');
-  const copy = (text: string): Promise<void> =>
-    copyText(text).then(
-      () => say('Copied.'),
-      () => {
-        download('drill.md', text, 'text/markdown');
-        say('Saved as drill.md.');
-      },
-    );
-  return (
-    <>
-      <small role="status">{said}</small>
-      <button type="button" onClick={() => void copy(markdownOf(result))} onBlur={() => say('')}>
-        Copy as report
-      </button>
-    </>
   );
 }

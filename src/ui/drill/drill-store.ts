@@ -42,15 +42,23 @@ export interface DrillWork {
   readonly before?: DrillAttempt | undefined;
 }
 
+export interface WatchedRun {
+  readonly title: string;
+  readonly text: string;
+  readonly leave: () => void;
+}
+
 export interface DrillState {
   readonly isOpen: boolean;
+  /** The screen of Try every node and zone is open, in place of the drill's own. */
+  readonly showsTrials?: boolean;
   readonly screen: 'choose' | 'edit' | 'result';
   /** The version of the page's cluster, which may start after the drill opens. */
   readonly clusterVersion?: () => MinorVersion | undefined;
   readonly work?: DrillWork | undefined;
   readonly host?: DrillHost | undefined;
   /** The page shows a run of the drill in place of the user's. */
-  readonly watched?: { readonly title: string; readonly text: string; readonly leave: () => void } | undefined;
+  readonly watched?: WatchedRun | undefined;
   readonly selected?: CellName | undefined;
   /** The selected cell gets the focus back after Watch. */
   readonly hasWatched?: boolean;

@@ -16,7 +16,7 @@ export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): voi
   keepDrills();
   const { watched, isOpen } = useDrill.getState();
   watched?.leave();
-  useDrill.setState({ isOpen: true, clusterVersion: () => clusterVersion(page) });
+  useDrill.setState({ isOpen: true, showsTrials: false, clusterVersion: () => clusterVersion(page) });
   // In a class, an address with a value would take a student out of the teacher's run.
   markAddress(document.querySelector('meta[name="kubarium-class"]') === null);
   if (!isOpen) void restRun(page);
@@ -47,7 +47,7 @@ export function openDrillAddress(page: Page, value: string): void {
 
 export function closeDrill(): void {
   useDrill.getState().watched?.leave();
-  useDrill.setState({ isOpen: false, problem: undefined, hasWatched: false });
+  useDrill.setState({ isOpen: false, showsTrials: false, problem: undefined, hasWatched: false });
   markAddress(false);
 }
 

@@ -1,7 +1,10 @@
-import type { ComponentProps, ReactNode } from 'react';
+import { useState, type ComponentProps, type ReactNode } from 'react';
 import type { DrillInput } from '../../drill/result.ts';
+import { copyText } from '../base/copy-text.ts';
+import { download } from '../base/save-file.ts';
 import app from '../widgets/app.module.css';
 import { useModal } from '../widgets/use-modal.ts';
+import type { WatchedRun } from './drill-store.ts';
 import css from './drill.module.css';
 import { REDACTED_SUFFIX } from './without-secrets.ts';
 import { fewNames } from './words.ts';
@@ -57,5 +60,40 @@ export function RedactedNote({ input: { redacted } }: { readonly input: DrillInp
       Kubarium doesn't keep the values of Secrets, so they are replaced in {fewNames(redacted)}. Saving adds{' '}
       <code>{REDACTED_SUFFIX}</code> to such a file's name.
     </small>
+  );
+}
+
+/** Without the clipboard, the report becomes a file. */
+export function CopyReport({ markdown }: { readonly markdown: () => string }): ReactNode {
+  const [said, say] = useState('');
+  const copy = (text: string): Promise<void> =>
+    copyText(text).then(
+      () => say('Copied.'),
+      () => {
+        download('drill.md', text, 'text/markdown');
+        say('Saved as drill.md.');
+      },
+    );
+  return (
+    <>
+      <small role="status">{said}</small>
+      <button type="button" onClick={() => void copy(markdown())} onBlur={() => say('')}>
+        Copy as report
+      </button>
+    </>
+  );
+}
+
+/** The line above a watched run. */
+export function WatchedBar({ title, text, leave, back }: WatchedRun & { readonly back: string }): ReactNode {
+  return (
+    <section className={css.watching} aria-label="Drill run">
+      <DrillButton isMain autoFocus onClick={leave}>
+        ‹ {back}
+      </DrillButton>
+      <p title={text}>
+        <b>{title}.</b> {text}
+      </p>
+    </section>
   );
 }

@@ -86,13 +86,11 @@ function Frame(): ReactNode {
         <ExperimentScreen
           tools={!isReadOnly && <FaultTools />}
           buttons={
-            !comparison.judgesWorkloads && (
-              <>
-                <AllMeasuresButton />
-                <EditButton />
-                {!isReadOnly && <SaveButton />}
-              </>
-            )
+            <>
+              <AllMeasuresButton />
+              <EditButton />
+              {!isReadOnly && <SaveButton />}
+            </>
           }
         />
       </Boundary>

@@ -16,8 +16,16 @@ const MONKEY: Command = {
   },
 };
 
+const TRY_EVERY_FAULT: Command = {
+  name: 'Try every node and zone',
+  icon: 'power',
+  description: 'Simulates each outage and drain, the riskiest first',
+  applies: ({ run }) => run.options.topology['snapshot'] !== undefined,
+  act: ({ page }) => void import('../drill/try-every-fault.ts').then(({ tryEveryFault }) => tryEveryFault(page)),
+};
+
 /** The commands that let Kubarium choose the fault. They end the fault menu. */
-export const SURPRISES: readonly Command[] = [MONKEY, BREAK_SECRETLY].map((command) => ({
+export const SURPRISES: readonly Command[] = [TRY_EVERY_FAULT, MONKEY, BREAK_SECRETLY].map((command) => ({
   ...command,
   // Their dialogs and questions need the ordinary page.
   applies: (context) => context.run.peers === undefined && command.applies?.(context) !== false,

@@ -5,6 +5,7 @@ import type { Grade, Task } from '../../course/homework/grade.ts';
 import type { LessonChecker } from '../../course/report.ts';
 import type { DrillJob, DrillJobResult } from '../../drill/job-data.ts';
 import type { DrillInput, DrillResult, FixResult } from '../../drill/result.ts';
+import type { TrialJob, TrialVerdict } from '../../drill/snapshot/result.ts';
 import type { Effect } from '../../proof/effect.ts';
 import type { Goal } from '../../proof/fields/goal.ts';
 import type { FieldSearch } from '../../proof/fields/tested-change.ts';
@@ -22,6 +23,7 @@ export interface Replayer extends LessonChecker {
   playSeed(play: Play, seed: number): Promise<Outcome>;
   grade(task: Task): Promise<Grade>;
   drill(job: DrillJob): Promise<DrillJobResult>;
+  tryFault(job: TrialJob): Promise<TrialVerdict>;
   fix(
     input: DrillInput,
     before: DrillResult,
