@@ -14,7 +14,7 @@ import {
   type SceneProcess,
   type Target as PhysicalTarget,
 } from '../../faults/index.ts';
-import { scopeName, scopeWords } from '../../faults/pod-target.ts';
+import { podsOf, scopeName, scopeWords, type Scope } from '../../faults/pod-target.ts';
 import { leakRate } from './leak.ts';
 
 /** The effect of a fault on a target: the command and its meaning, or the reason why it is impossible. */
@@ -35,9 +35,18 @@ export function aimAt(world: World, { described }: { readonly described: Offered
   return aimWith(world, (scene) => {
     const physical = physicalTarget(world, described, target);
     const command = commandOn(described, physical, scene);
+    if (physical.kind === 'scope') refuseLightPods(world, scene, label, physical.scope.target);
     if (name !== 'memory-leak' || physical.kind !== 'scope') return command;
     return `${name} ${leakRate(world, scene, physical.scope.target)} ${scopeWords(physical.scope)}`;
   });
+}
+
+/** A fault on Pods acts on their processes or their traffic, and a light node's Pods have neither. */
+function refuseLightPods(world: World, { directory }: Scene, label: string, target: Scope['target']): void {
+  const sandboxes = podsOf(directory, target).flatMap(({ uid }) => world.sandboxes.get(uid) ?? []);
+  const containers = sandboxes.flatMap((sandbox) => [...sandbox.containers.values()]);
+  if (containers.length > 0 && containers.every(({ simulated }) => simulated === 'light'))
+    throw new UsageError(`${label} would do nothing, because no programs run in the Pods of light nodes.`);
 }
 
 /** `Service payments`, `shop → payments`, `worker-1` */

@@ -3,6 +3,7 @@ import { createStore } from 'zustand';
 import { VARIANT_IDS, type Experiment, type Variant } from '../../course/experiment/experiment.ts';
 import { Lockstep } from '../../course/experiment/lockstep.ts';
 import type { Deed, Move, Play } from '../../course/experiment/play.ts';
+import { isSnapshotRun } from '../../course/experiment/snapshot-what-if.ts';
 import { experimentOf, startsOf } from '../../course/experiment/source.ts';
 import { must } from '../../lib/assert.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
@@ -20,6 +21,7 @@ import { Closed, ColumnRun, type Origin } from './column.ts';
 import { SharedClock, type SharedPace } from './shared-clock.ts';
 import { controlsOf, sharePlayhead, shareSession } from './shared-controls.ts';
 import { freeSession, MergedTerminal } from './terminal.ts';
+import { whenSettled } from './verdicts.ts';
 
 export interface Column {
   readonly id: (typeof VARIANT_IDS)[number];
@@ -127,6 +129,11 @@ export class Comparison {
     return ends.every(({ until }) => until === end) ? ends.map(({ hash }) => hash.slice(0, 16)).join('') : '';
   }
 
+  /** A snapshot has no visitors, so its columns show the verdict on each workload instead of a score. */
+  get judgesWorkloads(): boolean {
+    return isSnapshotRun(this.experiment.variants[0]?.recording);
+  }
+
   get pace(): SharedPace {
     return this.#stand.clock.pace;
   }
@@ -148,12 +155,14 @@ export class Comparison {
     await clock.set({ running: true, speed: clock.pace.speed === 1 ? this.experiment.speed : clock.pace.speed });
   }
 
-  /** Runs at full speed to the end of the action, or else to the next notice in any cluster. During a skip, it stops it. */
+  /** Runs at full speed to the end of the action, or else to the next notice in any cluster, or to the final verdicts. During a skip, it stops it. */
   skip(): Promise<void> {
     const { clock, lockstep, runs } = this.#stand;
     if (clock.isSkipping || this.options.isReadOnly) return clock.set({});
     const from = lockstep.now;
-    const hasNews = (): boolean => runs.some(({ run }) => nextNotice(run.trace, from, undefined) !== undefined);
+    const hasNews = this.judgesWorkloads
+      ? whenSettled(runs.map(({ run }) => run))
+      : (): boolean => runs.some(({ run }) => nextNotice(run.trace, from, undefined) !== undefined);
     runs[0]?.run.playhead.backToNow();
     return clock.skipUntil(() => lockstep.acting === undefined && (hasNews() || lockstep.now >= from + MAX_SKIP));
   }

@@ -1,4 +1,4 @@
-import { useRef, useState, type ReactNode } from 'react';
+import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { VARIANT_IDS, type Experiment } from '../../course/experiment/experiment.ts';
 import { verdictOf } from '../../course/experiment/score.ts';
@@ -15,6 +15,7 @@ import { SeedsButton, SeedsSummary } from './seeds.tsx';
 import { useComparisonState, useExperiment } from './use-comparison.ts';
 import { leadOf, useReading } from './use-reading.ts';
 import { VariantColumn } from './variant-column.tsx';
+import { aftermathIn, footOf } from './verdicts.ts';
 import { WhySheet } from './why-sheet.tsx';
 
 interface Props {
@@ -39,6 +40,14 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
   const [asker, setAsker] = useState(0);
   const pane = useRef<HTMLDivElement>(null);
   const reading = useReading();
+  const aftermaths = useMemo(
+    () =>
+      reading && comparison.judgesWorkloads
+        ? columns.map(({ run }) => aftermathIn(run, run.trace.getState().model))
+        : undefined,
+    [comparison, columns, reading],
+  );
+  const judged = aftermaths && reading && footOf(aftermaths, reading.now);
 
   const hasActions = experiment.actions.length > 0;
   const hasBegun = deliberate(moves).length > 0 || experiment.lesson === undefined;
@@ -46,7 +55,7 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
   const hasEnded = hasBegun && hasTakenAll && reading?.isPast === false;
   // The user may let the clock run on, or add a fault.
   const isFinal = hasEnded && !reading.isRunning;
-  const verdict = hasBegun && reading ? verdictOf(experiment, reading.results, isFinal) : undefined;
+  const verdict = hasBegun && reading && !judged ? verdictOf(experiment, reading.results, isFinal) : undefined;
   const winners = verdict && reading ? winnersAmong(verdict.winners, reading.results) : [];
   const conclusion = hasEnded ? conclusionText(experiment, moves, reading.results) : '';
   const prediction = predictionText(guess, hasEnded && verdict?.winners.length ? winners : undefined);
@@ -65,16 +74,22 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
         <div className={css.buttons}>
           {buttons}
           {/* Its results would give a poll away. */}
-          {!comparison.options.isReadOnly && <SeedsButton />}
+          {!comparison.options.isReadOnly && !comparison.judgesWorkloads && <SeedsButton />}
         </div>
       </div>
-      <div ref={pane} className={css.columns} data-crowded={isCrowded(experiment, columns) || undefined}>
+      <div
+        ref={pane}
+        className={css.columns}
+        data-crowded={isCrowded(experiment, columns) || undefined}
+        data-verdicts={comparison.judgesWorkloads || undefined}
+      >
         {columns.map((column, i) => (
           <RunContext key={column.id} value={column.run}>
             <VariantColumn
               column={column}
               index={i}
               reading={reading}
+              aftermaths={aftermaths}
               isFinal={isFinal}
               isBest={winners.includes(i)}
               showsControlPlane={showsControlPlane(experiment, columns)}
@@ -85,12 +100,12 @@ export function ExperimentScreen({ tools, buttons }: Props): ReactNode {
         ))}
       </div>
       <RunContext value={leadOf(columns)}>
-        <Foot verdict={verdict?.text} more={conclusion} />
+        <Foot verdict={judged?.verdict ?? verdict?.text} more={judged?.more ?? conclusion} />
         <Aiming pane={pane} />
       </RunContext>
       <Spoken
-        id={`${isFinal} ${winners.join()} ${reading?.isPast}`}
-        text={[verdict?.text, isFinal && prediction, conclusion].filter(Boolean).join(' ')}
+        id={`${isFinal} ${winners.join()} ${reading?.isPast} ${judged?.verdict}`}
+        text={[judged?.verdict ?? verdict?.text, isFinal && prediction, conclusion].filter(Boolean).join(' ')}
       />
       {selected !== undefined && asking !== undefined && (
         <RunContext value={asking.run}>

@@ -15,11 +15,15 @@ import { sentenceOf } from './sentence.ts';
 import { Strip } from './strip.tsx';
 import { useComparisonState, useExperiment } from './use-comparison.ts';
 import type { Reading } from './use-reading.ts';
+import { VerdictList } from './verdict-list.tsx';
+import type { Aftermaths } from './verdicts.ts';
 
 interface Props {
   readonly column: Column;
   readonly index: number;
   readonly reading: Reading | undefined;
+  /** They replace the score in a comparison of snapshot runs. */
+  readonly aftermaths: Aftermaths | undefined;
   readonly isFinal: boolean;
   readonly isBest: boolean;
   readonly showsControlPlane: boolean;
@@ -33,7 +37,7 @@ const SIGNS: Readonly<Record<DifferenceLine['kind'], string>> = { added: '+ ', r
 
 /** One cluster. It needs its own `RunContext`. */
 export function VariantColumn(props: Props): ReactNode {
-  const { column, index, reading, isFinal, isBest, showsControlPlane, pick, touch } = props;
+  const { column, index, reading, aftermaths, isFinal, isBest, showsControlPlane, pick, touch } = props;
   const { id, variant, failure } = column;
   const { comparison, openCluster } = useExperiment();
   const { view, score } = comparison.experiment;
@@ -80,15 +84,21 @@ export function VariantColumn(props: Props): ReactNode {
       {failure === undefined && reading !== undefined && (
         <Boundary part={`Column ${id}`}>
           <Picture view={view} showsControlPlane={showsControlPlane} reading={reading} />
-          <ScoreBox index={index} score={score} results={reading.results}>
-            {isBest && (
-              <p className={css.best}>
-                <Icon name="check" /> {isFinal ? 'Best' : 'Best so far'}
-              </p>
-            )}
-          </ScoreBox>
-          <Strip id={id} reading={reading} />
-          <Sentence index={index} reading={reading} isFinal={isFinal} refusal={column.refusal} />
+          {aftermaths !== undefined ? (
+            <VerdictList aftermaths={aftermaths} index={index} />
+          ) : (
+            <>
+              <ScoreBox index={index} score={score} results={reading.results}>
+                {isBest && (
+                  <p className={css.best}>
+                    <Icon name="check" /> {isFinal ? 'Best' : 'Best so far'}
+                  </p>
+                )}
+              </ScoreBox>
+              <Strip id={id} reading={reading} />
+              <Sentence index={index} reading={reading} isFinal={isFinal} refusal={column.refusal} />
+            </>
+          )}
         </Boundary>
       )}
     </section>

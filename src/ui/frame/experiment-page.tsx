@@ -86,11 +86,13 @@ function Frame(): ReactNode {
         <ExperimentScreen
           tools={!isReadOnly && <FaultTools />}
           buttons={
-            <>
-              <AllMeasuresButton />
-              <EditButton />
-              {!isReadOnly && <SaveButton />}
-            </>
+            !comparison.judgesWorkloads && (
+              <>
+                <AllMeasuresButton />
+                <EditButton />
+                {!isReadOnly && <SaveButton />}
+              </>
+            )
           }
         />
       </Boundary>

@@ -1,7 +1,9 @@
 import { create } from 'zustand';
+import type { OnMap } from '../../faults/fault.ts';
 import { recall, remember } from '../base/remembered.ts';
 import { hasCluster, type Command } from '../commands/registry.ts';
 import { FAULTS, type FaultKind } from '../selectors/fault-kinds.ts';
+import type { Run } from '../session/run.ts';
 import { runInTerminal } from '../session/terminal-lines.ts';
 import { applyFault, armFault, disarm, keyboardTarget, startFaultDrag } from './fault-drag.ts';
 import { SURPRISES } from './surprises.ts';
@@ -42,6 +44,12 @@ const ADD_MACHINE: Command = {
 
 export const ADD_COMMANDS = [...ADD_WORKLOADS, ADD_MACHINE];
 
+function hasVictims({ state, options: { topology } }: Run, { group, on }: OnMap): boolean {
+  if (group === 'cloud') return !state.getState().isEmptyStart;
+  // Nothing runs in the Pods of light nodes.
+  return topology['nodes'] !== 'light' || on.includes('machine') || on.includes('process');
+}
+
 export const faultCommand = ({ name, label, key, icon, accepts, described }: FaultKind): Command => ({
   name: `Fault: ${label}`,
   label,
@@ -49,8 +57,7 @@ export const faultCommand = ({ name, label, key, icon, accepts, described }: Fau
   hint: `Drag it onto ${accepts}, or click it and then the target`,
   key: key.toUpperCase(),
   letter: 'arms',
-  applies: (context) =>
-    hasCluster(context) && (described.onMap.group !== 'cloud' || !context.run.state.getState().isEmptyStart),
+  applies: (context) => hasCluster(context) && hasVictims(context.run, described.onMap),
   drag: ({ run }, press) => startFaultDrag(run, name, press),
   act({ run }) {
     armFault(run, name);

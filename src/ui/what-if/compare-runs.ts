@@ -2,9 +2,11 @@
 import { linesOfField } from '../../course/experiment/difference-lines.ts';
 import type { DifferenceLine, Score } from '../../course/experiment/experiment.ts';
 import type { Side } from '../../course/experiment/play.ts';
+import { isSnapshotRun } from '../../course/experiment/snapshot-what-if.ts';
 import { editsOf } from '../../course/experiment/what-if.ts';
 import { changeText } from '../../explain/proof/field-report.ts';
 import { must } from '../../lib/assert.ts';
+import { deepEqual } from '../../lib/json.ts';
 import { measure } from '../../observe/selectors/measures.ts';
 import { isSame, spanOf } from '../../observe/selectors/shared-inputs.ts';
 import { duration } from '../../observe/selectors/time-text.ts';
@@ -128,8 +130,10 @@ export async function openSides(
 ): Promise<void> {
   const branches = branchesOf(page);
   const shown = must(page.state.getState().run);
-  const origins = sides.map(
-    ({ branch: { run }, recording }) => run && { run, at: spanOf(run.work.recording() ?? recording, recording).from },
+  const origins = sides.map(({ branch: { run }, recording }) =>
+    run && hasStartOf(run, recording)
+      ? { run, at: spanOf(run.work.recording() ?? recording, recording).from }
+      : undefined,
   );
   const { running } = shown.trace.getState().live.status;
   const end = Math.max(...sides.map(({ recording }) => recording.until));
@@ -139,7 +143,9 @@ export async function openSides(
     const { branch, title, recording: opened } = must(sides[index]);
     const isUnchanged = title === undefined && recording.inputs.length === opened.inputs.length;
     if (isUnchanged && recording.until <= end) return branches.show(branch.id);
-    if (branches.state.getState().list.length >= BRANCH_IDS.length) return continueAlone(page, recording);
+    // All branches share one topology.
+    if (branches.state.getState().list.length >= BRANCH_IDS.length || !hasStartOf(shown, recording))
+      return continueAlone(page, recording);
     // The selected Pod may not exist there.
     shown.view.getState().select(undefined);
     const { story: _story, ...rest } = recording;
@@ -151,12 +157,19 @@ export async function openSides(
   const source = {
     kind: 'runs',
     question,
-    view: shown.view.getState().mode,
+    view: isSnapshotRun(shown.options) ? 'machines' : shown.view.getState().mode,
     score: scoreFor(shown, from),
     from,
     sides: sides.map(({ name, lines, recording }) => ({ name, lines, recording })),
   } as const;
-  await openExperiment(page, newPlay(source), { origins, continueWith });
+  const { comparison } = await openExperiment(page, newPlay(source), { origins, continueWith });
+  // The verdicts are only final minutes after a fault, and nobody wants to wait for them again.
+  if (comparison.judgesWorkloads) void comparison.settled().then(() => comparison.skip());
+}
+
+/** A What if on a snapshot changes the topology. */
+function hasStartOf({ options }: Run, { topology }: Recording): boolean {
+  return ['machines', 'snapshot'].every((field) => deepEqual(options.topology[field], topology[field]));
 }
 
 function scoreFor({ trace }: Run, from: Micros): Score {

@@ -5,6 +5,8 @@ import { deepEqual, isObject, type Json, type JsonObject } from '../../lib/json.
 export interface Preset {
   /** It completes "What if shop had …?". */
   readonly phrase: string;
+  /** Its text in the list. Default: the phrase. */
+  readonly label?: string;
   readonly values: readonly (readonly [Path, Json | undefined])[];
 }
 
@@ -15,11 +17,14 @@ export interface Setting {
   readonly presets: readonly Preset[];
 }
 
-const POD: Path = ['spec', 'template', 'spec'];
+export const POD: Path = ['spec', 'template', 'spec'];
 const HANDLERS = ['httpGet', 'tcpSocket', 'grpc', 'exec'];
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 
-const preset = (phrase: string, path: Path, value: Json | undefined): Preset => ({ phrase, values: [[path, value]] });
+export const preset = (phrase: string, path: Path, value: Json | undefined): Preset => ({
+  phrase,
+  values: [[path, value]],
+});
 
 export const withPreset = (manifest: Json, { values }: Preset): Json =>
   values.reduce((changed, [path, value]) => withValueAt(changed, path, value) ?? changed, manifest);
@@ -28,8 +33,8 @@ export const withPreset = (manifest: Json, { values }: Preset): Json =>
 export function settingsOf(manifest: JsonObject, container: string, servicePort: Json): Setting[] {
   const at: Path = [...POD, 'containers', { name: container }];
   const port = valueAt(manifest, [...at, 'ports', 0, 'containerPort']) ?? servicePort;
-  const settings = [
-    ...(manifest['kind'] === 'DaemonSet' ? [] : [replicas(manifest)]),
+  return effective(manifest, [
+    ...(manifest['kind'] === 'DaemonSet' ? [] : [replicas(manifest, [1, 2, 3, 6, 12])]),
     probe(manifest, at, 'readiness', port),
     probe(manifest, at, 'liveness', port),
     preStop(manifest, [...at, 'lifecycle', 'preStop']),
@@ -38,14 +43,18 @@ export function settingsOf(manifest: JsonObject, container: string, servicePort:
     // A DaemonSet's Pods always tolerate these taints.
     ...(manifest['kind'] === 'DaemonSet' ? [] : [tolerations(manifest)]),
     strategy(manifest),
-  ];
+  ]);
+}
+
+/** Leaves out the presets that would change nothing. */
+export function effective(manifest: Json, settings: readonly Setting[]): Setting[] {
   const changes = (preset: Preset): boolean => !deepEqual(withPreset(manifest, preset), manifest);
   return settings.map((setting) => ({ ...setting, presets: setting.presets.filter(changes) }));
 }
 
-function replicas(manifest: Json): Setting {
+export function replicas(manifest: Json, counts: readonly number[]): Setting {
   const path = ['spec', 'replicas'];
-  const presets = [1, 2, 3, 6, 12].map((count) => preset(count === 1 ? '1 replica' : `${count} replicas`, path, count));
+  const presets = counts.map((count) => preset(count === 1 ? '1 replica' : `${count} replicas`, path, count));
   return { name: 'Replicas', now: String(valueAt(manifest, path)), presets };
 }
 
@@ -100,7 +109,7 @@ function limit(manifest: Json, container: Path, resource: 'cpu' | 'memory', amou
   };
 }
 
-function tolerations(manifest: Json): Setting {
+export function tolerations(manifest: Json): Setting {
   const path = [...POD, 'tolerations'];
   const all = (valueAt(manifest, path) ?? []) as readonly JsonObject[];
   const others = all.filter(({ key }) => key !== UNREACHABLE);

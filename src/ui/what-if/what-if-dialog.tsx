@@ -1,58 +1,35 @@
 import { useState, type ReactNode } from 'react';
-import { includesLabels } from '../../api/selector.ts';
+import { BUDGET, EXTRA_NODE } from '../../course/experiment/snapshot-what-if.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { emitYaml } from '../../lib/yaml/index.ts';
-import type { World } from '../../observe/model/world.ts';
-import { list, objectOf, partsOfKey, readAs } from '../../observe/store/stored.ts';
 import { usePage, useRun } from '../session/use-run.ts';
 import app from '../widgets/app.module.css';
 import { Boundary, late } from '../widgets/boundary.tsx';
 import { Dialog } from '../widgets/dialog.tsx';
 import { readManifest } from './manifest-text.ts';
 import { changedLines, openWhatIf } from './what-if.ts';
-import { settingsOf, withPreset } from './settings.ts';
+import { withPreset } from './settings.ts';
+import { subjectOf, type Subject } from './subject.ts';
 import css from './what-if.module.css';
 
 const ManifestCode = late(async () => (await import('./manifest-code.tsx')).ManifestCode);
 
 interface Props {
-  /** The workload's key in etcd. */
-  readonly workload: string;
+  /** The etcd key of a workload or, in a snapshot run, of a Node or a PodDisruptionBudget. */
+  readonly about: string;
   readonly close: () => void;
 }
 
-function subjectOf(world: World, key: string) {
-  const stored = world.objects.get(key);
-  const { kind = '' } = objectOf(stored);
-  const { spec, metadata } = readAs('deployments', stored);
-  const { name, namespace = 'default' } = partsOfKey(key);
-  const service = list(world, 'services', namespace).find(
-    (each) => each.spec?.selector && includesLabels(each.spec.selector, spec?.template?.metadata?.labels),
-  );
-  return {
-    workload: { kind, name, namespace },
-    manifest: { apiVersion: 'apps/v1', kind, metadata: { name, namespace }, spec } as unknown as JsonObject,
-    containers: spec?.template?.spec?.containers.map((container) => container.name) ?? [],
-    port: service?.spec?.ports?.[0]?.targetPort ?? 80,
-    isFromLaptop: metadata?.managedFields?.some(({ manager = '' }) => /^(?:kubectl|helm)/.test(manager)) === true,
-  };
-}
-
-export function WhatIfDialog({ workload: key, close }: Props): ReactNode {
+export function WhatIfDialog({ about, close }: Props): ReactNode {
   const run = useRun();
-  const [subject] = useState(() => subjectOf(run.trace.getState().live.model.world, key));
-  const { kind, name } = subject.workload;
+  const [subject] = useState(() => subjectOf(run.trace.getState().live.model.world, run.options.topology, about));
   return (
-    <Dialog title={`What if ${name} were different?`} className={`${app.dialog} ${css.dialog}`} close={close}>
-      {subject.isFromLaptop ? (
+    <Dialog title={subject.title} className={`${app.dialog} ${css.dialog}`} close={close}>
+      {subject.refusal === undefined ? (
         <Choices subject={subject} close={close} />
       ) : (
         <>
-          <p>
-            {kind === ''
-              ? 'This workload has been deleted.'
-              : `Kubarium can only repeat the run with changes to objects that the laptop’s kubectl or Helm wrote, and this ${kind} came from somewhere else.`}
-          </p>
+          <p>{subject.refusal} </p>
           <div className={app.row}>
             <button type="button" className={app.button} onClick={close}>
               Close
@@ -64,25 +41,22 @@ export function WhatIfDialog({ workload: key, close }: Props): ReactNode {
   );
 }
 
-function Choices({
-  subject,
-  close,
-}: {
-  readonly subject: ReturnType<typeof subjectOf>;
-  readonly close: () => void;
-}): ReactNode {
+function Choices({ subject, close }: { readonly subject: Subject; readonly close: () => void }): ReactNode {
   const page = usePage();
   const run = useRun();
-  const { workload, manifest, containers, port } = subject;
+  const { workload, manifest, containers } = subject;
   const [container, setContainer] = useState(containers[0] ?? '');
   /** The chosen phrase of each setting. */
-  const [picks, setPicks] = useState<Readonly<Record<string, string>>>({});
+  const [picks, setPicks] = useState<Readonly<Record<string, string>>>(subject.picks);
   const [text, setText] = useState<string>();
-  const settings = settingsOf(manifest, container, port);
+  const settings = subject.settings(container);
   const picked = settings.flatMap(({ name, presets }) => presets.filter(({ phrase }) => phrase === picks[name]));
-  const preset = picked.reduce<Json>(withPreset, manifest);
-  const reading = text === undefined ? { manifest: preset } : readManifest(text, manifest);
-  const versions = [manifest, 'manifest' in reading ? reading.manifest : manifest] as const;
+  const preset = picked.reduce<Json>(withPreset, manifest) as JsonObject;
+  // The editor shows only the workload, so the budget and the node keep their picks.
+  const { [BUDGET]: _budget, [EXTRA_NODE]: _node, ...own } = preset;
+  const reading = text === undefined ? { manifest: own } : readManifest(text, own, subject.mistakeIn);
+  const edited = 'manifest' in reading ? { ...preset, ...(reading.manifest as JsonObject) } : manifest;
+  const versions = [manifest, edited] as const;
   const lines = changedLines(versions);
   const compare = (): void => {
     close();
@@ -90,7 +64,7 @@ function Choices({
   };
   return (
     <>
-      <p>Kubarium repeats your actions with and without the change, side by side.</p>
+      <p>Kubarium repeats your actions with and without the change, side by side. {subject.note}</p>
       {text === undefined && containers.length > 1 && (
         <label>
           Container
@@ -107,15 +81,17 @@ function Choices({
             {name}
             <select value={picks[name] ?? ''} onChange={({ target }) => setPicks({ ...picks, [name]: target.value })}>
               <option value="">as it is: {now}</option>
-              {presets.map(({ phrase }) => (
-                <option key={phrase}>{phrase}</option>
+              {presets.map(({ phrase, label = phrase }) => (
+                <option key={phrase} value={phrase}>
+                  {label}
+                </option>
               ))}
             </select>
           </label>
         ))
       ) : (
         <Boundary part="The editor">
-          <ManifestCode first={emitYaml(preset, 'editor')} onChange={setText} />
+          <ManifestCode first={emitYaml(own, 'editor')} onChange={setText} />
         </Boundary>
       )}
       <div className={css.lines} role="status" tabIndex={0} aria-label="changed fields">
@@ -128,11 +104,11 @@ function Choices({
         ))}
       </div>
       <div className={app.row}>
-        {text === undefined && (
+        {text === undefined && workload !== undefined && (
           <button
             type="button"
             className={`${app.button} ${css.aside}`}
-            onClick={() => setText(emitYaml(preset, 'editor'))}
+            onClick={() => setText(emitYaml(own, 'editor'))}
           >
             Edit the YAML
           </button>

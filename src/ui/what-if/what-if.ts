@@ -2,10 +2,11 @@
 import { linesOfField } from '../../course/experiment/difference-lines.ts';
 import type { DifferenceLine } from '../../course/experiment/experiment.ts';
 import { experimentText } from '../../course/experiment/save.ts';
+import { isSnapshotRun, snapshotWith, withSettledStart } from '../../course/experiment/snapshot-what-if.ts';
 import { changedPaths, recordingWith, type Workload } from '../../course/experiment/what-if.ts';
 import { must } from '../../lib/assert.ts';
 import { valueAt } from '../../lib/field-path.ts';
-import type { Json } from '../../lib/json.ts';
+import { deepEqual, type Json } from '../../lib/json.ts';
 import { podsOf } from '../../observe/model/pods.ts';
 import { listed } from '../../observe/selectors/words.ts';
 import type { Micros } from '../../sim/env.ts';
@@ -27,18 +28,28 @@ export const changedLines = ([before, after]: Versions): DifferenceLine[] =>
 export async function openWhatIf(
   page: Page,
   run: Run,
-  workload: Workload,
+  workload: Workload | undefined,
   versions: Versions,
   phrases: readonly string[],
 ): Promise<void> {
-  const own = sideOf(page, run);
-  if (own === undefined) return;
-  const recording = recordingWith(own.recording, run.trace.getState().live.model.world, workload, versions);
+  const side = sideOf(page, run);
+  if (side === undefined) return;
+  const isSnapshot = isSnapshotRun(side.recording);
+  const own = isSnapshot ? { ...side, recording: withSettledStart(side.recording) } : side;
+  const start = isSnapshot ? snapshotWith(own.recording, workload, versions) : own.recording;
+  const specs = [
+    { spec: valueAt(versions[0], ['spec']) ?? {} },
+    { spec: valueAt(versions[1], ['spec']) ?? {} },
+  ] as const;
+  const { world } = run.trace.getState().live.model;
+  // The laptop's later writes must keep the change too.
+  const recording =
+    workload === undefined || deepEqual(...specs) ? start : recordingWith(start, world, workload, specs);
   const change = listed(phrases, phrases.length) || 'this change';
   const lines = changedLines(versions);
   const [old, added] = [lines.filter(({ kind }) => kind === 'removed'), lines.filter(({ kind }) => kind === 'added')];
   const isOnlyAdding = changedPaths(...versions).every((path) => valueAt(versions[1], path) !== undefined);
-  await openSides(page, `What if ${workload.name} had ${change}?`, startOfTest(run), [
+  await openSides(page, `What if ${workload?.name ?? 'the cluster'} had ${change}?`, startOfTest(run), [
     { ...own, lines: old.length === 0 ? own.lines : old.map(({ text }) => ({ kind: 'note', text })) },
     { ...own, name: `With ${change}`, lines: isOnlyAdding ? added : lines, recording, title: `with: ${change}` },
   ]);
