@@ -11,6 +11,7 @@ import { PodSquares, type PodLook } from '../pod-squares.tsx';
 import { fitLine, textWidth, totalWidth } from '../text-fit.ts';
 import { NodeDetail } from './node-detail.tsx';
 import { isTainted, newsOf, nodeNotes, percent, requestsOn, shortNames } from './node-words.ts';
+import { NAMED_NODE } from './zone-layout.ts';
 import css from './zones.module.css';
 
 export interface GroupedLook extends PodLook {
@@ -27,13 +28,14 @@ interface Props extends Marks, Size {
 }
 
 const MAX_PITCH = 24;
-const MIN_HEIGHT_FOR_NAME = 30;
+const MIN_WIDTH_FOR_NOTES = 130;
 const MIN_HEIGHT_FOR_CHIP = 44;
 
 /** The font size of the name, which is 0 if there is no room for it, and the area of the Pods. */
 export function tileParts({ width, height }: Size): { font: number; padding: number; pods: Box } {
-  const font = height < MIN_HEIGHT_FOR_NAME ? 0 : Math.min(18, Math.max(11, Math.round(8.5 + height / 12)));
-  const padding = height < MIN_HEIGHT_FOR_CHIP ? 3 : 9;
+  const font =
+    height < NAMED_NODE.height ? 0 : Math.min(18, Math.max(11, Math.round(Math.min(8.5 + height / 12, width / 10))));
+  const padding = height < MIN_HEIGHT_FOR_CHIP || width < MIN_WIDTH_FOR_NOTES ? 3 : 9;
   const top = font === 0 ? 2 : Math.round(font * (padding === 3 ? 1.45 : 1.9));
   return { font, padding, pods: { x: padding, y: top, width: width - 2 * padding, height: height - top - 5 } };
 }
@@ -69,6 +71,7 @@ export const NodeTile = memo(function NodeTile(props: Props): ReactNode {
     ...(node?.taints ?? []).map((taint) => `taint ${taint}`),
   ];
   const notes = notesOf(view, look.stale !== undefined, true, []).map(({ texts }) => texts[0]);
+  const hasSigns = font === 0 || width < MIN_WIDTH_FOR_NOTES;
   const found = look.isFound && pods.filter(look.isFound).length;
   return (
     <div
@@ -78,9 +81,9 @@ export const NodeTile = memo(function NodeTile(props: Props): ReactNode {
       aria-description={[...(found ? [`${found} highlighted`] : []), ...facts].join(', ')}
       title={isZoomed ? undefined : [machine.name, view.trouble ?? [], notes].flat().join('\n')}
       data-trouble={newsOf(view) !== undefined || view.faults.length > 0 || undefined}
-      data-cordoned={node?.isCordoned || undefined}
-      data-tainted={isTainted(node) || undefined}
-      data-small={(!isZoomed && height < MIN_HEIGHT_FOR_CHIP) || undefined}
+      data-cordoned={(hasSigns && node?.isCordoned) || undefined}
+      data-tainted={(hasSigns && isTainted(node)) || undefined}
+      data-small={hasSigns || height < MIN_HEIGHT_FOR_CHIP || undefined}
     >
       {isZoomed ? (
         <NodeDetail {...{ view, pods, look, chips, ...marks }} />

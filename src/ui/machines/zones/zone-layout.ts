@@ -22,6 +22,11 @@ export const ZONE_PADDING = 8;
 const ASPECT = 4.5;
 /** Zones stay side by side when a panel opens, unless stacking them makes the nodes this much larger. */
 const STACKING_GAIN = 1.5;
+/** The smallest node that shows its name, which is worth this factor in size. */
+export const NAMED_NODE = { width: 70, height: 30 };
+const NAME_GAIN = 2;
+/** In a narrower pane, fingers need nodes with names. */
+const PHONE_WIDTH = 480;
 const MAX_HEIGHT = 150;
 /** If nodes would get smaller, the picture scrolls instead, with nodes that can be read. */
 const MIN_NODE = { width: 44, height: 20 };
@@ -41,16 +46,21 @@ export function zonesOf(nodes: readonly MachineInfo[]): Zone[] {
 /** `heading`: the height of a zone's name. */
 export function zoneLayoutOf(zones: readonly Zone[], pane: Size, heading: number): ZoneLayout {
   const most = Math.max(...zones.map(({ slots }) => slots.length));
-  const score = ({ node, bands }: ZoneLayout): number =>
-    Math.min(node.width / ASPECT, node.height) / (bands.length > 1 ? STACKING_GAIN : 1);
+  const least = pane.width < PHONE_WIDTH ? NAMED_NODE : MIN_NODE;
   let best: ZoneLayout | undefined;
   for (let abreast = Math.min(zones.length, Math.floor(pane.width / MIN_ZONE)); abreast > 0; abreast--)
     for (let rows = 1; rows <= Math.min(most, pane.height / MIN_NODE.height); rows++) {
       const layout = arranged(zones, pane, heading, abreast, rows);
-      const fits = layout.node.width >= MIN_NODE.width && layout.node.height >= MIN_NODE.height;
-      if (fits && (best === undefined || score(layout) > score(best))) best = layout;
+      if (holds(layout.node, least) && (best === undefined || scoreOf(layout) > scoreOf(best))) best = layout;
     }
   return best ?? scrolled(zones, pane.width);
+}
+
+const holds = (node: Size, least: Size): boolean => node.width >= least.width && node.height >= least.height;
+
+function scoreOf({ node, bands }: ZoneLayout): number {
+  const size = Math.min(node.width / ASPECT, node.height);
+  return (size * (holds(node, NAMED_NODE) ? NAME_GAIN : 1)) / (bands.length > 1 ? STACKING_GAIN : 1);
 }
 
 function arranged(zones: readonly Zone[], pane: Size, heading: number, abreast: number, rows: number): ZoneLayout {

@@ -20,8 +20,8 @@ import { useNodeZoom } from './node-zoom.ts';
 import { Zones } from './zones.tsx';
 import css from './zones.module.css';
 
-/** Smaller Pods are drawn as one path for each colour, which keeps thousands of them cheap. */
-const MIN_POD_TARGET = 9;
+/** With more Pods, the small ones are drawn as one path for each colour, and are no targets until the user zooms in. */
+const CROWD = { pods: 1_500, minTarget: 16 };
 
 export function ZoneMap({ size, tools }: { readonly size: Size; readonly tools: ReactNode }): ReactNode {
   const shown = useShownMap();
@@ -33,9 +33,16 @@ export function ZoneMap({ size, tools }: { readonly size: Size; readonly tools: 
   const [isUnfolded, setUnfolded] = useState(false);
   const groups = useGroups(pods, choices);
   const chosen = useChosenPods();
+  const isCrowded = pods.length > CROWD.pods;
   const look = useMemo(
-    () => ({ ...groups.look, words: stale ? API_MARKS : REAL_MARKS, chosen, stale, minTarget: MIN_POD_TARGET }),
-    [groups, chosen, stale],
+    () => ({
+      ...groups.look,
+      words: stale ? API_MARKS : REAL_MARKS,
+      chosen,
+      stale,
+      ...(isCrowded && { minTarget: CROWD.minTarget }),
+    }),
+    [groups, chosen, stale, isCrowded],
   );
   // The chips and the arrows find their places in the document, so their layout needs no machines.
   const blank = useMemo(() => layoutOf([], size), [size]);
