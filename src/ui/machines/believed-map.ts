@@ -55,7 +55,7 @@ function believedMap(
   const late = lateByMachine(world, latePods);
   const podsFor = (host: string): readonly ShownPod[] => {
     if (podRow === undefined) return [];
-    const now = podsInApiOn(world, host).filter((pod) => !pod.hasChip);
+    const now = podsInApiOn(world, host).filter((pod) => !pod.hasChip || real.get(host)?.isLight);
     const ready = readyOn(host);
     if (!late.has(host) && ready === machineReady(world, host))
       return now.map((pod) => withStatus(pod, world.pods.get(pod.key), isVeiled));
@@ -86,7 +86,7 @@ function believedMap(
     const node = nodeViewOf(world, stored, pods);
     // The API says nothing about a node's own processes.
     const kubelet = { ...RUNNING, connection: old.parts['kubelet']?.connection };
-    const parts = { ...old.parts, containerd: RUNNING, 'kube-proxy': RUNNING, kubelet };
+    const parts = { ...old.parts, ...(!old.isLight && { containerd: RUNNING, 'kube-proxy': RUNNING }), kubelet };
     view.set(machine.name, {
       ...old,
       parts,

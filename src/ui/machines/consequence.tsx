@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useEffectEvent, type ReactNode, type RefObject } from 'react';
+import { Suspense, useEffect, useEffectEvent, useMemo, type ReactNode, type RefObject } from 'react';
 import { createPortal } from 'react-dom';
 import type { Target } from '../../observe/model/target.ts';
 import { useInvites } from '../examples/opening.ts';
@@ -7,9 +7,10 @@ import { faultKind, type FaultKind } from '../selectors/fault-kinds.ts';
 import { acceptedIn, disarm, holderOf } from '../palette/fault-drag.ts';
 import { useIsPhone } from '../widgets/panes/phone.ts';
 import { useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
+import { useSlowTick } from '../session/use-world.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Point } from '../stores/map-layout.ts';
-import type { Drag, Pull } from '../stores/view-store.ts';
+import { targetId, type Drag, type Pull } from '../stores/view-store.ts';
 import { announce } from '../base/announce.ts';
 import { Icon } from '../base/icons.tsx';
 import { useArmed } from './armed.ts';
@@ -81,9 +82,12 @@ function Carried({ fault, drag }: CarriedProps): ReactNode {
   const run = useRun();
   const target = drag.over ?? drag.refused;
   const world = useTrace(() => (target ? holderOf(run, target) : run).trace.getState().model.world);
+  const [id, tick] = [target && targetId(target), useSlowTick(10)];
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- a forecast reads every Pod, which is too slow for each move of the pointer
+  const text = useMemo(() => target && consequenceOf(world, fault, target), [world, fault, id, tick]);
   return (
     <>
-      {target === undefined ? (
+      {target === undefined || text === undefined ? (
         createPortal(
           <div className={css.dragged} style={{ left: drag.x + 10, top: drag.y - 12 }} aria-hidden="true">
             <Icon name={fault.icon} />
@@ -92,12 +96,7 @@ function Carried({ fault, drag }: CarriedProps): ReactNode {
           document.body,
         )
       ) : (
-        <Card
-          text={consequenceOf(world, fault, target)}
-          target={target}
-          pointer={drag}
-          isRefused={drag.over === undefined}
-        />
+        <Card text={text} target={target} pointer={drag} isRefused={drag.over === undefined} />
       )}
     </>
   );

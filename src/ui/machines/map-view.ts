@@ -30,6 +30,8 @@ export interface MachineView {
   readonly isStopped?: boolean;
   /** kubeadm hasn't set it up, or has reset it. */
   readonly isBare?: boolean;
+  /** It has only a kubelet, so kube-proxy is a Pod like any other. */
+  readonly isLight?: boolean;
   /** kube-proxy has written iptables rules, which outlast it. */
   readonly hasRules?: boolean;
   /** Its kubelet has missed a heartbeat. */
@@ -130,7 +132,9 @@ export function createMapViewer(
         view.set(name, old);
         continue;
       }
+      const light = isLight(world, name);
       const fresh: MachineView = {
+        isLight: light,
         machine,
         state: power?.state ?? 'waiting',
         trouble,
@@ -140,7 +144,9 @@ export function createMapViewer(
         hasRules: !isBare && processOf(world, name, 'kube-proxy') !== undefined,
         node: nodeViewOf(world, stored, pods),
         parts: withVersions(partsOf(world, machine, now), world, name, newest),
-        pods: pods.filter((pod) => !pod.hasChip).map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults)),
+        pods: pods
+          .filter((pod) => light || !pod.hasChip)
+          .map((pod) => withStatus(pod, world.pods.get(pod.key), !marksFaults)),
         faults: marks,
         disks,
       };

@@ -1,4 +1,5 @@
 import { useMemo, useState, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react';
+import { useShallow } from 'zustand/shallow';
 import type { Target } from '../../observe/model/target.ts';
 import { flowsOf } from '../../observe/selectors/flows.ts';
 import { cutsOf } from '../../observe/selectors/links.ts';
@@ -190,8 +191,9 @@ export function Scene({ layout, shown, scale, lens, showsCapacity, isControlPlan
 }
 
 export function useMarksOf(): (host: string) => Marks {
-  const selected = useView((state) => state.selected);
-  const aimed = useView((state) => state.drag?.over);
+  // A drag makes a new target with each move of the pointer.
+  const selected = useView(useShallow((state) => state.selected));
+  const aimed = useView(useShallow((state) => state.drag?.over));
   return (host) => {
     const own = (target: Target | undefined): string =>
       target && 'host' in target && target.host === host ? idOf(target) : '';

@@ -36,8 +36,8 @@ export function tileParts({ width, height }: Size): { font: number; padding: num
   const font =
     height < NAMED_NODE.height ? 0 : Math.min(18, Math.max(11, Math.round(Math.min(8.5 + height / 12, width / 10))));
   const padding = height < MIN_HEIGHT_FOR_CHIP || width < MIN_WIDTH_FOR_NOTES ? 3 : 9;
-  const top = font === 0 ? 2 : Math.round(font * (padding === 3 ? 1.45 : 1.9));
-  return { font, padding, pods: { x: padding, y: top, width: width - 2 * padding, height: height - top - 5 } };
+  const top = font === 0 ? 2 : Math.round(font * (padding === 3 ? 1.45 : 1.8));
+  return { font, padding, pods: { x: padding, y: top, width: width - 2 * padding, height: height - top - 4 } };
 }
 
 const gapAt = (pitch: number): number => Math.min(3, Math.ceil(pitch / 7));

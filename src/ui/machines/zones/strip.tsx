@@ -100,7 +100,7 @@ function Pending({ pods, look, ...marks }: Marks & { pods: readonly ShownPod[]; 
       >
         {pods.length} Pending
       </button>
-      <div style={{ width: PENDING.width }}>
+      <div style={{ width: Math.min(PENDING.width, drawn.length * pitch) }}>
         <PodSquares grid={squaresIn(drawn, area, pitch)} host="" look={{ ...look, words: API_MARKS }} {...marks} />
       </div>
     </section>

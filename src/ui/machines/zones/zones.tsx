@@ -25,7 +25,7 @@ interface Props {
 
 const HEADING = 32;
 /** The Pods' size allows for this many more, so that it rarely changes. */
-const POD_STEP = 8;
+const POD_STEP = 4;
 
 export function Zones({ nodes, size, view, look, chips, marksOf, zoomed }: Props): ReactNode {
   const zones = useMemo(() => zonesOf(nodes), [nodes]);
