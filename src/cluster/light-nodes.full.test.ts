@@ -38,7 +38,7 @@ it('ends with the same Pods on the same nodes as full nodes, after a power cut a
     // The add-ons take room on whichever node is Ready first.
     await cluster.type('kubectl -n kube-system delete deployments --all --cascade=foreground');
     await cluster.type('kubectl create deployment web --image=nginx --replicas=0');
-    await cluster.type('kubectl set resources deployment/web --requests=cpu=800m');
+    await cluster.type('kubectl set resources deployment/web --requests=cpu=900m');
     await cluster.type('kubectl scale deployment/web --replicas=10 && kubectl rollout status deployment/web');
     cluster.fault('power-off worker-1');
     await cluster.runFor(6.5 * MINUTE);

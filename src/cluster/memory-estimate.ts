@@ -5,7 +5,11 @@ import type { Topology } from './topology.ts';
 export const USABLE_SHARE = 0.7;
 
 const BASE_BYTES = 40_000_000;
-const workerBytes = ({ bare }: Topology): number => (bare ? 50_000 : 800_000);
+
+function workerBytes({ bare, nodes }: Topology): number {
+  if (bare) return 50_000;
+  return nodes === 'light' ? 250_000 : 800_000;
+}
 
 /** The heap that the simulation needs to boot. It errs on the low side, because Node rejects a cluster based on it. */
 export function bootBytes(topology: Topology): number {

@@ -1,4 +1,5 @@
 // The words for the diagnosis of a request. The first text of each list is the answer, and the others are its details.
+import { lightNodeText } from '../contracts/light-node.ts';
 import { endpointAt, type ConnectionReason } from '../observe/diagnosis/connection.ts';
 import type { Delay } from '../observe/diagnosis/delay.ts';
 import type { DnsOutage, FailedLookup } from '../observe/diagnosis/name-servers.ts';
@@ -7,9 +8,10 @@ import type { RequestDiagnosis } from '../observe/diagnosis/request.ts';
 import type { ServiceReason } from '../observe/diagnosis/service.ts';
 import type { Loss } from '../observe/model/history.ts';
 import { nameOfProcess } from '../observe/model/leaders.ts';
+import { isLight } from '../observe/model/light-nodes.ts';
 import { PREFIX, nameIn } from '../observe/store/stored.ts';
 import { addressOf, isLoopbackOnly, partsOfAddress, routerOf, type Trip } from '../observe/model/trips.ts';
-import type { World } from '../observe/model/world.ts';
+import { hostOf, type World } from '../observe/model/world.ts';
 import { partState } from '../observe/selectors/installed-parts.ts';
 import { span } from '../observe/selectors/time-text.ts';
 import { counted, listed } from '../observe/selectors/words.ts';
@@ -48,6 +50,7 @@ export function reasonTexts(
   switch (reason.kind) {
     case 'answered':
     case 'error':
+      if (isLight(world, hostOf(id ?? ''))) return [lightNodeText(hostOf(id ?? ''))];
       return status < 400
         ? [`It was served by ${server}.`]
         : [`It reached ${server}, but the app returned error ${status}.`];

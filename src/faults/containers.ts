@@ -21,10 +21,14 @@ export function parseRunning(words: readonly string[], scene: Scene): Containers
   const containers = parseContainers(words, scene);
   if (containers.running.length > 0) return containers;
   const { target } = containers.scope;
-  throw new UsageError(
-    `${target.kind === 'labels' ? 'no matching Pod has a' : `${podsName(target)} has no`} running container`,
-  );
+  const who = target.kind === 'labels' ? 'no matching Pod has a' : `${podsName(target)} has no`;
+  const hint = [...scene.hosts.values()].some(isLight) ? '. Nothing runs in the Pods of a light node' : '';
+  throw new UsageError(`${who} running container${hint}`);
 }
+
+/** A full machine with a stopped runtime still has its Pods' shims. */
+const isLight = ({ processes, passive }: SceneHost): boolean =>
+  processes.has('kubelet') && !processes.has('containerd') && (passive?.size ?? 0) === 0;
 
 export function containersOf<P extends SceneProcess>(
   { hosts, directory }: { readonly hosts: ReadonlyMap<string, SceneHost<P>>; readonly directory: Directory },

@@ -47,6 +47,7 @@ export function notesOf(view: MachineView, isBelief: boolean, showsCapacity: boo
     ...(node?.taints ?? []).map((taint, i) =>
       plain(`taint ${taint}`, `taint ${taint.split(/[=:]/)[0]}`, ...(i === 0 ? ['tainted'] : [])),
     ),
+    view.isLight === true && plain('light node', 'light'),
     capacity.length > 0 && plain(...capacity),
     disks.length > 0 && plain(counted(disks.length, 'disk')),
   ].filter((note) => typeof note === 'object');
