@@ -156,7 +156,7 @@ export async function setSpeed(page: Page, speed: string): Promise<void> {
   await expectSpeed(page, speed);
 }
 
-export async function dropFile(page: Page, name: string, text: string): Promise<void> {
+export async function dropFile(page: Page, name: string, text: string, answer = `Copied ${name}`): Promise<void> {
   await page.evaluate(
     (file) => {
       const dataTransfer = new DataTransfer();
@@ -165,7 +165,7 @@ export async function dropFile(page: Page, name: string, text: string): Promise<
     },
     { name, text },
   );
-  await page.getByText(`Copied ${name}`).first().waitFor({ state: 'attached' });
+  await page.getByText(answer).first().waitFor({ state: 'attached' });
 }
 
 export interface Box {

@@ -68,6 +68,7 @@ import { RELEASES } from './api/releases.ts';
 import { parseClusterConfiguration } from './os/kubeadm/config-file.ts';
 import { SECOND, type Program } from './sim/env.ts';
 import { createSim } from './faults/sim.testing.ts';
+import { readSnapshot, SnapshotError } from './snapshot/read.ts';
 import { unsealDrill } from './ui/drill/stored-manifests.ts';
 import { DEFAULT_OPTIONS, setOptions, VimError } from './ui/editor/vim/options.ts';
 import { parsePattern } from './ui/editor/vim/patterns.ts';
@@ -291,6 +292,12 @@ const LANGUAGES: readonly Language[] = [
     (text) => recordingInLink(new URLSearchParams(text)),
     [LinkError, RecordingError],
     'r=·run=·&·.·a·AAAA·-_·%·=· ·0123abcd·q64FAA',
+  ],
+  [
+    'snapshots',
+    (text) => readSnapshot({ text }),
+    [SnapshotError],
+    '{·}·[·]·"·,·:·\n·- ·---\n·items:\n·kind: List\n·"items":[·{"kind":"Node","apiVersion":"v1","metadata":{"name":"a"}}·==== START logs for ',
   ],
   ['links of drills', unsealDrill, [LinkError], '1·2·.·a·AAAA·-_· ·0123abcd·q64FAA'],
   [

@@ -3,7 +3,12 @@ import { labelSelector, matchesLabels } from '../api/selector.ts';
 import { pathOf, type Inventory } from './inventory.ts';
 import { hasAbsentOwner } from './owners.ts';
 
+const PARTIAL =
+  'The snapshot may not cover all namespaces. If Pods are missing, nodes have more room here than in reality. Take it with -A.';
+
 export function settleNamespaces(inventory: Inventory): void {
+  const withPods = new Set(inventory.list('Pod').map(({ metadata }) => metadata.namespace));
+  if (withPods.size < 2 || inventory.list('Namespace').length === 0) inventory.notes.add('missing', PARTIAL);
   for (const { metadata } of inventory.all()) {
     const name = metadata.namespace;
     if (name === undefined || inventory.get('Namespace', name) !== undefined) continue;

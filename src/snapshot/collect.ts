@@ -4,6 +4,7 @@ import { DEFAULT_CLASS, NO_PROVISIONER } from '../api/storage.ts';
 import { at, list, record, str, strings } from '../cli/kubectl/object.ts';
 import type { JsonObject } from '../lib/json.ts';
 import { sortedKeys } from '../lib/order.ts';
+import { thousands } from '../observe/selectors/time-text.ts';
 import { documentsOf, objectsOf } from './documents.ts';
 import { MAX_NODES, MAX_PODS, SnapshotError, snapshotPaths, type SnapshotFiles } from './input.ts';
 import { Inventory, loadedKind, pathOf, type Item, type KindName } from './inventory.ts';
@@ -61,7 +62,9 @@ function checkCounts(objects: readonly JsonObject[], nodes: number): void {
     throw new SnapshotError(`A snapshot may have at most ${MAX_NODES} Nodes, and this one has ${nodes}.`);
   const pods = objects.filter((object) => object['kind'] === 'Pod' && !hasFinished(object)).length;
   if (pods > MAX_PODS)
-    throw new SnapshotError(`A snapshot may have at most ${MAX_PODS} Pods, and this one has ${pods}.`);
+    throw new SnapshotError(
+      `A snapshot may have at most ${thousands(MAX_PODS)} Pods, and this one has ${thousands(pods)}.`,
+    );
 }
 
 const hasFinished = (pod: JsonObject): boolean => ['Succeeded', 'Failed'].includes(str(pod, 'status', 'phase'));

@@ -23,8 +23,8 @@ export function checkSize(bytes: number): void {
   );
 }
 
-/** A folder's JSON and YAML files, without its logs. A single file may have any name. */
+/** A folder's JSON, YAML and text files, without its logs. A single file may have any name. */
 export function snapshotPaths(paths: readonly string[]): readonly string[] {
-  const data = paths.filter((path) => /\.(?:json|ya?ml)$/i.test(path));
+  const data = paths.filter((path) => /\.(?:json|ya?ml|txt)$/i.test(path) && !/(?:^|[/\\])logs\.txt$/.test(path));
   return data.length > 0 ? data : paths;
 }

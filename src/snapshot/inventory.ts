@@ -74,7 +74,7 @@ export class Inventory {
     }
     const metadata = allowed['metadata'] as Record<string, unknown> | null | undefined;
     const path = [metadata?.['namespace'], metadata?.['name']].filter((part) => typeof part === 'string').join('/');
-    this.notes.add('skipped', `${name} objects with an invalid ${result}`, path.slice(0, 320) || '(no name)');
+    this.notes.add('skipped', `${name} objects with an invalid ${result}`, path || '(no name)');
     this.rejected.add(name);
     return undefined;
   }

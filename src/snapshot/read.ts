@@ -1,6 +1,5 @@
 // Turns what kubectl printed about a real cluster into a topology.
 import { IMPLIED_VERSION, LATEST_VERSION, RELEASES } from '../api/releases.ts';
-import { sortBy } from '../lib/order.ts';
 import type { JsonObject } from '../lib/json.ts';
 import { inferClasses, settleBudgets, settleNamespaces } from './admission.ts';
 import { collect } from './collect.ts';
@@ -49,7 +48,7 @@ export async function readSnapshot(
   for (const { metadata } of inventory.all()) delete metadata.creationTimestamp;
   const objects = [
     ...inventory.all(),
-    ...sortBy(revisions, pathOf).map((revision) => ({
+    ...revisions.map((revision) => ({
       ...revision,
       metadata: { ...revision.metadata, uid: uidOf(revision.kind, pathOf(revision)) },
     })),

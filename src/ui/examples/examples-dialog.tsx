@@ -72,9 +72,18 @@ export function ExamplesDialog(): ReactNode {
         </button>
         {/* A drill opens over the ordinary page, which an experiment has replaced. */}
         {run.peers === undefined && (
-          <button type="button" className={appCss.button} onClick={drill}>
-            Drill an application
-          </button>
+          <>
+            <button type="button" className={appCss.button} onClick={drill}>
+              Drill an application
+            </button>
+            <button
+              type="button"
+              className={appCss.button}
+              onClick={() => run.view.getState().set({ dialog: 'snapshot' })}
+            >
+              Open your cluster
+            </button>
+          </>
         )}
         <button type="button" className={appCss.button} onClick={() => closeDialog(run)}>
           Close

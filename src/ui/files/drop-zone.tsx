@@ -2,6 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { usePage, useRun } from '../session/use-run.ts';
 import css from '../widgets/keeping.module.css';
 import { complain } from '../widgets/modal.tsx';
+import { isSnapshot } from './is-snapshot.ts';
 import { addLabFiles } from './lab-files.ts';
 import { droppedFiles, takeFiles, type Picked } from './user-files.ts';
 
@@ -16,6 +17,13 @@ export function DropZone({ take }: Props): ReactNode {
   const run = useRun();
   const [isOver, setOver] = useState(false);
   useEffect(() => {
+    const route = async (files: Promise<Picked[]>): Promise<void> => {
+      const isForLab = run.view.getState().dialog === 'lab-start';
+      if (take === undefined) return isForLab ? addLabFiles(run, await files) : takeFiles(page, run, await files);
+      if (!(await files.then(isSnapshot, () => false))) return take(files);
+      (await import('../drill/open-drill.ts')).closeDrill();
+      return takeFiles(page, run, await files);
+    };
     const listen = (event: DragEvent): void => {
       const { type, dataTransfer, relatedTarget } = event;
       if (dataTransfer?.types.includes('Files') !== true) return;
@@ -23,11 +31,7 @@ export function DropZone({ take }: Props): ReactNode {
       event.stopPropagation();
       setOver(type === 'dragover' || (type === 'dragleave' && relatedTarget !== null));
       if (type !== 'drop') return;
-      if (take !== undefined) return void take(droppedFiles(dataTransfer));
-      const isForLab = run.view.getState().dialog === 'lab-start';
-      droppedFiles(dataTransfer)
-        .then((files) => (isForLab ? addLabFiles(run, files) : takeFiles(page, run, files)))
-        .catch((error: unknown) => complain(run, error));
+      route(droppedFiles(dataTransfer)).catch((error: unknown) => complain(run, error));
     };
     const listening = new AbortController();
     for (const type of ['dragover', 'dragleave', 'drop'] as const)
@@ -39,7 +43,7 @@ export function DropZone({ take }: Props): ReactNode {
       <div className={css.drop} data-drop>
         {take
           ? 'Drop manifests to run a drill on them'
-          : 'Drop files or folders to copy them to the laptop. Recordings, lessons, homework and progress files will open.'}
+          : 'Drop files or folders to copy them to the laptop. Snapshots, recordings, lessons, homework and progress files will open.'}
       </div>
     )
   );

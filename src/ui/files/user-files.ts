@@ -12,6 +12,7 @@ import { isPlayFile, MAX_RECORDING_MB, openShared } from '../share/open-shared.t
 import { download } from '../base/save-file.ts';
 import { closeDialog } from '../widgets/modal.tsx';
 import { installCommand } from './install-command.ts';
+import { isSnapshot } from './is-snapshot.ts';
 
 export { downloadFiles, ownFiles } from '../saved-work/saved-work.tsx';
 import { contentsOf, isSingleFile } from '../../lib/carried-contents.ts';
@@ -22,14 +23,18 @@ const MAX_MB = 10;
 const SKIPPED = /(?:^|\/)(?:\.git|node_modules)(?:\/|$)/;
 export const FILE_LIMITS = `${MAX_FILES} files and ${MAX_MB} MB at a time, excluding .git and node_modules`;
 const TOO_MUCH = `No files were copied. The limit is ${FILE_LIMITS}.`;
+const IS_SNAPSHOT =
+  "These files are a snapshot of a cluster, so they weren't copied. Choose “Open your cluster” for them.";
 
 /** A path below the home directory, and the file for it. */
 export type Picked = readonly [string, File];
 
-/** Grades hand-ins. Opens a single recording, lesson, assignment or progress file outside of a folder. Copies everything else to the laptop. */
+/** Grades hand-ins. Opens a snapshot, or a single recording, lesson, assignment or progress file outside of a folder. Copies everything else to the laptop. */
 export async function takeFiles(page: Page, run: Run, picked: readonly Picked[]): Promise<void> {
   const files = picked.filter(([path]) => !SKIPPED.test(path));
   if (await takeHandIns(run, files)) return;
+  if (run.view.getState().dialog === 'snapshot' || (await isSnapshot(files)))
+    return (await import('../snapshot/open-snapshot.ts')).openSnapshot(page, files);
   const [only] =
     files.length === 1 && megabytesOf(files) <= MAX_RECORDING_MB ? files.filter(([path]) => !path.includes('/')) : [];
   const text = only === undefined ? '' : await textOf(only[1]);
@@ -53,6 +58,7 @@ const megabytesOf = (files: readonly Picked[]): number =>
 
 export async function readPicked(picked: readonly Picked[]): Promise<Files> {
   const files = picked.filter(([path]) => !SKIPPED.test(path));
+  if (await isSnapshot(files)) throw new Error(IS_SNAPSHOT);
   if (files.length > MAX_FILES || megabytesOf(files) > MAX_MB) throw new Error(TOO_MUCH);
   if (files.length === 0) throw new Error('There are no files to copy.');
   return new Map(await Promise.all(files.map(async ([path, file]) => [path, await textOf(file)] as const)));
@@ -123,6 +129,8 @@ async function collect(entry: FileSystemEntry, found: Picked[]): Promise<void> {
   const path = entry.fullPath.slice(1);
   // An empty file stands for a skipped folder, so that the message can name it.
   if (SKIPPED.test(path)) return void found.push([path, new File([], entry.name)]);
+  // By now only a snapshot can be opened, and `cluster-info dump` writes a log for every Pod.
+  if (found.length > MAX_FILES && entry.name === 'logs.txt') return;
   if (found.length > 2 * MAX_FILES) throw new Error(TOO_MUCH);
   if (isFile(entry)) found.push([path, await new Promise<File>((resolve, reject) => entry.file(resolve, reject))]);
   if (!isDirectory(entry)) return;

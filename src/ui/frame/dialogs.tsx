@@ -9,6 +9,7 @@ const HelpDialog = late(async () => (await import('../help/help-dialog.tsx')).He
 const SearchDialog = late(async () => (await import('../commands/search-dialog.tsx')).SearchDialog);
 const GatewayDialog = late(async () => (await import('./gateway-dialog.tsx')).GatewayDialog);
 const ResetDialog = late(async () => (await import('./reset-dialog.tsx')).ResetDialog);
+const SnapshotDialog = late(async () => (await import('../snapshot/snapshot-dialog.tsx')).SnapshotDialog);
 const ThreadsDialog = late(async () => (await import('./threads-dialog.tsx')).ThreadsDialog);
 
 /** keeping.tsx draws the other dialogs. */
@@ -21,6 +22,8 @@ const DIALOGS: Readonly<Record<string, ComponentType>> = {
   'drill-help': HelpDialog,
   reset: ResetDialog,
   laptop: ResetDialog,
+  snapshot: SnapshotDialog,
+  'snapshot-summary': SnapshotDialog,
   threads: ThreadsDialog,
 };
 

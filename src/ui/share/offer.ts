@@ -22,8 +22,15 @@ export function sharedRecording({ work, trace, view, state }: Run, title: string
   return { ...titled, ...moment, view: { ...recording.view, ...viewJson(view.getState()) } };
 }
 
-export function isTooLarge({ inputs }: { readonly inputs: readonly InputAction[] }): boolean {
-  return inputs.reduce((sum, input) => sum + (input.kind === 'text' ? input.text.length : 1), 0) > MAX_INPUT_TEXT;
+export function isTooLarge({
+  inputs,
+  topology = {},
+}: {
+  readonly inputs: readonly InputAction[];
+  readonly topology?: object;
+}): boolean {
+  const typed = inputs.reduce((sum, input) => sum + (input.kind === 'text' ? input.text.length : 1), 0);
+  return typed + JSON.stringify(topology).length > MAX_INPUT_TEXT;
 }
 
 type Offer = { readonly link: string } | { readonly reason: string };

@@ -114,12 +114,14 @@ export function ShareDialog(): ReactNode {
 function Contents(): ReactNode {
   const moment = useTrace((state) => (isPast(state) ? duration(state.status.now) : 'its end'));
   const view = useView(({ mode }) => EMBED_VIEWS[viewOfMode(mode)]);
+  const hasSnapshot = 'snapshot' in useRun().options.topology;
   const selected = useView((state) => state.selected && targetName(state.selected));
   return (
     <p>
       The run opens at {moment}, in the {view} view{selected !== undefined && `, with ${selected} selected`}. It
       contains everything you did, including your Secrets. A file includes all branches, and a link only the current
       one.
+      {hasSnapshot && " Both also contain the snapshot's names, labels, images and sizes."}
     </p>
   );
 }

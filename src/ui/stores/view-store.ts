@@ -148,6 +148,8 @@ export interface ViewState {
     | 'homework'
     | 'grades'
     | 'monkey'
+    | 'snapshot'
+    | 'snapshot-summary'
     | undefined;
   readonly said: string;
   readonly toast?: { readonly text: string; readonly bad: boolean } | undefined;

@@ -56,6 +56,8 @@ export const MENU_COMMANDS: readonly (readonly Command[])[] = [
       name: 'Drill an application',
       act: ({ page }) => void import('../../drill/open-drill.ts').then(({ openDrill }) => openDrill(page)),
     },
+    opens('Open your cluster', 'snapshot'),
+    { ...opens('Snapshot summary', 'snapshot-summary'), applies: ({ run }) => 'snapshot' in run.options.topology },
   ],
   [REOPEN, opens('Saved runs', 'saved'), opens('Branches', 'branches'), opens('Grade homework', 'grades')],
   [opens('New cluster', 'reset'), ONLY_LAPTOP, EMPTY_CLUSTER, CONNECT, opens('Threads', 'threads')],
