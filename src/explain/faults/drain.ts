@@ -51,7 +51,7 @@ function effectsOn(world: World, node: string): string[] {
     return protects && !status?.disruptionsAllowed ? (metadata?.name ?? '') : [];
   });
   if (blocking.length > 0)
-    effects.push(`It has to wait, because no eviction is allowed by PodDisruptionBudget ${listed(blocking)}.`);
+    effects.push(`The drain will wait for PodDisruptionBudget ${listed(blocking)}, where no eviction is allowed now.`);
   if (world.machines.get(host)?.state !== 'on')
     effects.push("It can't finish until the machine is back, because only the kubelet can end those Pods.");
   const others = list(world, 'nodes').flatMap(({ metadata }) =>

@@ -5,6 +5,7 @@ import { WAITING_PODS } from '../../explain/subject.ts';
 import type { Target } from '../../observe/model/target.ts';
 import { targetId } from '../stores/view-store.ts';
 import { objectAt, tint, useChoose } from './choose.ts';
+import { narrowName } from './columns.ts';
 import { Chips, labelTexts, useDetails } from './details.tsx';
 import css from './columns.module.css';
 
@@ -31,7 +32,7 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width,
   const choose = useChoose(id === '' ? objectAt(WAITING_PODS) : machine);
   const isNarrow = width < NARROW && id !== '';
   const fitting = title.length > width * LETTERS_PER_EM ? shortTitle : title;
-  const name = isNarrow ? shortTitle.replace('worker-', 'w').replace(' more', '+') : fitting;
+  const name = isNarrow ? narrowName(column) : fitting;
   const all = [title, state, ...remarks].filter((text) => text !== '').join(', ');
   return (
     <button

@@ -47,7 +47,7 @@ export function NamespaceHeading({ group, index, labelColumns, columns }: Props)
         <Icon name="down" />
         <b translate="no">{name || 'Cluster-wide'}</b>{' '}
         <span data-bad={first !== undefined || undefined}>{first ?? size}</span>{' '}
-        {others.length > 0 && <span data-bad>and {others.length} more</span>}
+        {others.length > 0 && <span data-bad>· {others.length} more in trouble</span>}
       </button>
       {columns.map(({ id, hosts }, i) => {
         const pods = hosts.flatMap((host) => byNode.get(host) ?? []);

@@ -11,7 +11,7 @@ import { counted } from '../../observe/selectors/words.ts';
 import { SECOND } from '../../sim/env.ts';
 import { showsNamespace, type Apps } from '../apps/apps.ts';
 import { objectAt, tint, useChoose, useDropTarget } from '../apps/choose.ts';
-import { columnsOf } from '../apps/columns.ts';
+import { columnsOf, narrowName } from '../apps/columns.ts';
 import { podsOfRow, type AppPod, type Column, type Row } from '../apps/model.ts';
 import { useApps } from '../apps/use-apps.ts';
 import { pictureOf } from '../calls/picture.ts';
@@ -22,6 +22,7 @@ import { useRun, useRunState } from '../session/use-run.ts';
 import { targetId } from '../stores/view-store.ts';
 import { labelsOf, Pods, statesText } from './picture-pods.tsx';
 import css from './picture.module.css';
+import { useExperiment } from './use-comparison.ts';
 import type { Reading } from './use-reading.ts';
 
 interface Props {
@@ -71,6 +72,8 @@ function Machines({ apps, showsControlPlane, reading }: ViewProps): ReactNode {
   const across = zones.length > 1 ? zones.length : workers.length;
   const isRoomy =
     across <= MAX_ROOMY.machines && workers.length <= MAX_NAMED_MACHINES && apps.pods.length <= MAX_ROOMY.pods * across;
+  // The verdicts below tell more about the workloads than their colours could.
+  const { judgesWorkloads } = useExperiment().comparison;
   const labels = isRoomy ? labelsOf(apps, apps.rows.length > 1) : undefined;
   const leader = etcdLeader(world)?.host;
   const tile = (machine: Column): ReactNode => (
@@ -80,7 +83,11 @@ function Machines({ apps, showsControlPlane, reading }: ViewProps): ReactNode {
       isNarrow={workers.length > MAX_NAMED_MACHINES}
       role={machine.id === leader && isPlane(machine) ? 'etcd leader' : ''}
     >
-      <Pods pods={podsOn(machine)} labels={labels} room={workers.length > MAX_NAMED_MACHINES ? 3 : 12} />
+      {judgesWorkloads ? (
+        <span className={css.count}>{counted(podsOn(machine).length, 'Pod')}</span>
+      ) : (
+        <Pods pods={podsOn(machine)} labels={labels} room={workers.length > MAX_NAMED_MACHINES ? 3 : 12} />
+      )}
     </Machine>
   );
   // Every new Pod lacks a node for a moment.
@@ -98,6 +105,7 @@ function Machines({ apps, showsControlPlane, reading }: ViewProps): ReactNode {
       </div>
       <div className={css.notes}>
         {labels === undefined &&
+          !judgesWorkloads &&
           apps.rows.slice(0, MAX_LEGEND).map((row) => (
             <span key={row.id} style={tint(podsOfRow(row).at(-1)?.colour ?? 0)} translate="no">
               <i /> {row.name}
@@ -141,7 +149,7 @@ function Machine({ machine, isNarrow, role, children }: MachineProps): ReactNode
       data-off={look === 'off' || undefined}
     >
       <Part target={target} title={all} aria-label={all}>
-        <span translate="no">{isNarrow ? shortTitle.replace('worker-', 'w') : shortTitle}</span>{' '}
+        <span translate="no">{isNarrow ? narrowName(machine) : shortTitle}</span>{' '}
         {word !== '' && <b>{isNarrow ? short : word}</b>}
       </Part>
       {children}

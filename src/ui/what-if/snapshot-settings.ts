@@ -4,6 +4,7 @@ import type { DescribedMachine } from '../../contracts/snapshot.ts';
 import { BUDGET, EXTRA_NODE } from '../../course/experiment/snapshot-what-if.ts';
 import { valueAt, type Path } from '../../lib/field-path.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { counted } from '../../observe/selectors/words.ts';
 import { effective, POD, preset, replicas, tolerations, type Preset, type Setting } from './settings.ts';
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -93,6 +94,6 @@ export const extraNode = (machines: readonly DescribedMachine[]): Setting => ({
   now: `${machines.length} nodes`,
   presets: machines.map(({ name, zone, allocatable: { cpu }, taints }) => ({
     ...preset(extraNodePhrase(name), [EXTRA_NODE], name),
-    label: `like ${name} (${[zone, cpu && `${cpu} CPU`, taints.length > 0 && 'tainted'].filter(Boolean).join(', ')})`,
+    label: `like ${name} (${[zone, cpu && counted(Math.ceil(quantityMilliValue(cpu) / 1000), 'CPU'), taints.length > 0 && 'tainted'].filter(Boolean).join(', ')})`,
   })),
 });
