@@ -25,3 +25,28 @@ test('a dragged drain runs kubectl beside a busy terminal, and its chip stops it
   await page.getByRole('button', { name: /^Undo/ }).click();
   await expect(page.getByRole('region', { name: 'active faults' })).toHaveCount(0);
 });
+
+test('What if… unblocks the drain of a snapshot with another budget @sweep', async ({ page }) => {
+  test.slow();
+  const cluster = await openPaused(page, '#example=production');
+  await expect(page.locator('[data-fault]')).toHaveText(['Power off', 'Drain', 'Zone outage']);
+  await page.getByRole('button', { name: 'More faults' }).click();
+  await expect(page.getByRole('menuitem', { name: /^Kill/ })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: /^Memory leak/ })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await dropFault(cluster, 'drain', cluster.target('machine:ip-10-0-1-79'), { x: 0.5, y: 0.1 });
+  await passTime(page, 20);
+
+  await page.getByRole('tab', { name: 'Apps' }).click();
+  await page.getByRole('button', { name: /^payments/, expanded: false }).click();
+  await page.getByRole('region', { name: 'Deployment ledger' }).getByText('ledger', { exact: true }).click();
+  await page.keyboard.press('k');
+  await expect(page.getByRole('region', { name: 'preview' })).toContainText('no programs run in the Pods');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'What if…' }).click();
+  await page.getByRole('combobox', { name: 'PodDisruptionBudget' }).selectOption('a budget of maxUnavailable 1');
+  await page.getByRole('button', { name: 'Compare' }).click();
+  const verdict = page.locator('[data-verdict]');
+  await expect(verdict).toContainText('The drain only finishes in B.', { timeout: 240_000 });
+  await expect(verdict).toContainText('A simulation of scheduling');
+});

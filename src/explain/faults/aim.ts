@@ -1,3 +1,4 @@
+import { isLight } from '../../observe/model/light-nodes.ts';
 import { targetName, type Target } from '../../observe/model/target.ts';
 import { livingProcessesOf, podPart } from '../../observe/model/sandboxes.ts';
 import type { World } from '../../observe/model/world.ts';
@@ -43,9 +44,8 @@ export function aimAt(world: World, { described }: { readonly described: Offered
 
 /** A fault on Pods acts on their processes or their traffic, and a light node's Pods have neither. */
 function refuseLightPods(world: World, { directory }: Scene, label: string, target: Scope['target']): void {
-  const sandboxes = podsOf(directory, target).flatMap(({ uid }) => world.sandboxes.get(uid) ?? []);
-  const containers = sandboxes.flatMap((sandbox) => [...sandbox.containers.values()]);
-  if (containers.length > 0 && containers.every(({ simulated }) => simulated === 'light'))
+  const hosts = podsOf(directory, target).flatMap(({ uid }) => world.sandboxes.get(uid)?.node ?? []);
+  if (hosts.length > 0 && hosts.every((host) => isLight(world, host)))
     throw new UsageError(`${label} would do nothing, because no programs run in the Pods of light nodes.`);
 }
 

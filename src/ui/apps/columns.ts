@@ -81,7 +81,7 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
 const NARROW_NAME = { whole: 8, ending: 5 };
 
 /** `w3` for `worker-3`, and `1-17` for `ip-10-0-1-17.ec2.internal`, because the names of a cloud's nodes differ at their end. */
-export function narrowName({ title, shortTitle = title }: Column): string {
+export function narrowName({ title, shortTitle = title }: Pick<Column, 'title' | 'shortTitle'>): string {
   const [name = ''] = shortTitle.replace('worker-', 'w').replace(' more', '+').split('.');
   if (name.length <= NARROW_NAME.whole) return name;
   const dash = name.indexOf('-', name.length - NARROW_NAME.ending - 1);

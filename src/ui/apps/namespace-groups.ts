@@ -37,11 +37,15 @@ export function groupByNamespace(apps: Apps, chosen: ReadonlyMap<string, boolean
   const homes = new Map(apps.rows.map(({ id, namespace }) => [id, namespace]));
   for (const { row, key } of apps.cards)
     if (!homes.has(row)) homes.set(row, key === undefined ? '' : (partsOfKey(key).namespace ?? ''));
-  const rows = groupBy(apps.rows, ({ namespace }) => namespace);
-  if (rows.size < 2 || apps.rows.length < MIN_GROUPED_ROWS) return { ...apps, groups: [], order: [...homes.keys()] };
+  const namespaces = new Set(apps.rows.map(({ namespace }) => namespace));
+  if (namespaces.size < 2 || apps.rows.length < MIN_GROUPED_ROWS)
+    return { ...apps, groups: [], order: [...homes.keys()] };
 
   const cards = groupBy(apps.cards, ({ row }) => homes.get(row) ?? '');
-  const ids = groupBy([...homes.keys()], (id) => homes.get(id) ?? '');
+  // Among many rows, people look for a name, and a snapshot's objects have no order of creation.
+  const byName = apps.rows.toSorted((a, b) => compareStrings(a.name, b.name));
+  const rows = groupBy(byName, ({ namespace }) => namespace);
+  const ids = groupBy([...new Set([...byName.map(({ id }) => id), ...homes.keys()])], (id) => homes.get(id) ?? '');
   const groups = [...ids.keys()].sort(compareStrings).map((name): NamespaceGroup => {
     const [ownRows, ownCards] = [rows.get(name) ?? [], cards.get(name) ?? []];
     const pods = ownRows.flatMap(podsOfRow);

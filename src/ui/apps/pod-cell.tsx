@@ -12,6 +12,7 @@ import { useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { targetId } from '../stores/view-store.ts';
 import { tint, useChoose } from './choose.ts';
+import { narrowName } from './columns.ts';
 import { Chips, labelTexts, useDetails } from './details.tsx';
 import css from './pods.module.css';
 import { groupBy } from '../../lib/group-by.ts';
@@ -32,6 +33,8 @@ interface Props {
 }
 
 const MIN_WORDS_WIDTH = 5;
+/** On a phone, a longer machine name would run into the next row. */
+const MAX_STACKED_NAME = 14;
 
 const stateOf = ({ shape, word, endpoint, stale, standIn }: AppPod): string =>
   [shape, word, endpoint, stale, standIn].join();
@@ -63,6 +66,7 @@ export const PodCell = memo(function PodCell(props: Props): ReactNode {
       data-density={density}
       data-tiles={isTile || undefined}
       data-machine={host || 'No node yet'}
+      data-short={host.length > MAX_STACKED_NAME ? narrowName({ title: host }) : undefined}
       data-single={place.endsWith('-1') || undefined}
       data-off={isOff || undefined}
     >
