@@ -164,7 +164,12 @@ export class Comparison {
       ? whenSettled(runs.map(({ run }) => run))
       : (): boolean => runs.some(({ run }) => nextNotice(run.trace, from, undefined) !== undefined);
     runs[0]?.run.playhead.backToNow();
-    return clock.skipUntil(() => lockstep.acting === undefined && (hasNews() || lockstep.now >= from + MAX_SKIP));
+    return clock.skipUntil(() => {
+      const isDone = lockstep.acting === undefined && (hasNews() || lockstep.now >= from + MAX_SKIP);
+      // The clock stops at the verdicts without the user having paused it, so their next move starts it again.
+      if (isDone && this.judgesWorkloads) clock.isWaiting = true;
+      return isDone;
+    });
   }
 
   /** Prepares the clusters again, up to just before the last move. */
