@@ -36,7 +36,7 @@ async function apply(run: DrillRun, items: readonly object[]): Promise<void> {
   await run.runFor(8 * SECOND);
 }
 
-async function start(zones: readonly string[]): Promise<DrillRun> {
+async function start(zones: readonly string[], cloud = false): Promise<DrillRun> {
   const allocatable = { cpu: '4', memory: '16Gi', pods: '50' };
   const machines = zones.map((zone, i) => ({
     name: `n${i + 1}`,
@@ -49,6 +49,7 @@ async function start(zones: readonly string[]): Promise<DrillRun> {
     controlPlanes: 1,
     controlPlaneNodes: false,
     nodes: 'light',
+    cloud,
     machines,
     workers: zones.length,
   } as const;
@@ -282,3 +283,21 @@ test('waits for the eviction rate limit, and knows when a zone is too broken for
   `);
   expect(current(run).disruptions).toHaveLength(4);
 }, 60_000);
+
+test('a disk stays on a lost node until its Pod is deleted by force, and then for six minutes @sweep', async () => {
+  const run = await start(['central-1a', 'central-1a'], true);
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+  await run.must('kubectl cordon n2');
+  await apply(run, [
+    { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: claim },
+    workload('Deployment', 'db', 1, podSpec('10m', { volumes })),
+  ]);
+  await run.must('kubectl wait --for=condition=Available deployment/db --timeout=90s; kubectl uncordon n2');
+  run.fault('power-off n1');
+  expect(rowsOf(await settle(run))).toEqual({ db: 'down | Its volume is still attached to n1.' });
+  await run.must('kubectl delete pods --field-selector spec.nodeName=n1 --force');
+  await run.runFor(5 * MINUTE);
+  expect(current(run).waits).toEqual([{ kind: 'detach', count: 1 }]);
+  expect(rowsOf(await settle(run))).toEqual({ db: 'recovered | no Ready Pod for M:SS | Its only replica ran on n1.' });
+}, 120_000);

@@ -45,9 +45,10 @@ const NODE_WAITS: readonly Wait['kind'][] = ['not-ready', 'taint'];
 
 function waitsOf(scene: Scene, judged: readonly Judged[], drains: readonly DrainOutcome[]): Wait[] {
   const ofPods = judged.flatMap(({ waits }) => waits);
+  const awaited = NODE_WAITS.filter((kind) => ofPods.some((wait) => wait.kind === kind));
   const all: Omit<Wait, 'count'>[] = [
     // Nodes are counted instead of their Pods, and only while a Pod depends on them.
-    ...[...scene.lost.values()].flatMap(({ wait }) => (ofPods.some(({ kind }) => kind === wait?.kind) && wait) || []),
+    ...[...scene.lost.values()].flatMap(({ wait }) => (wait && awaited.includes(wait.kind) ? wait : [])),
     ...ofPods.filter(({ kind }) => !NODE_WAITS.includes(kind)),
     ...drains.flatMap(({ state }) => (state === 'draining' ? ({ kind: 'drain' } as const) : [])),
   ];

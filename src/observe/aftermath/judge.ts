@@ -41,7 +41,11 @@ export function judge(scene: Scene, workload: Workload): Judged {
   const evidence = (kind === 'Pod' || key === undefined ? lives[0]?.key : key) ?? key ?? '';
   const excuse = excuseOf(workload, lives, readyBefore);
   if (excuse !== undefined)
-    return { outcome: { ...facts, verdict: 'not-judged', reasons: [excuse], downFor: 0, evidence }, waits: [], changedAt };
+    return {
+      outcome: { ...facts, verdict: 'not-judged', reasons: [excuse], downFor: 0, evidence },
+      waits: [],
+      changedAt,
+    };
 
   const downFor = downtimeOf(lives, readyBefore, desired === 0 ? changedAt : scene.world.now);
   if (ready >= Math.min(readyBefore, desired)) {

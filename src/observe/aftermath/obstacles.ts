@@ -30,7 +30,7 @@ export interface Scene extends Run {
   /** The last time that a disruption began or ended. */
   readonly changedAt: Micros;
   readonly nodes: ReadonlyMap<string, Node>;
-  /** The next step for each node that has no power or is cut off. */
+  /** The next step for each node that has no power or is cut off. A Pod's toleration is still to be added to the time of `eviction`. */
   readonly lost: ReadonlyMap<string, Obstacle>;
   /** The nodes of all disruptions, also of those that have ended. */
   readonly hit: ReadonlySet<string>;
@@ -62,7 +62,8 @@ export function sceneOf(run: Run, disruptions: readonly Disruption[]): Scene {
   const nextStep = (node: string): Obstacle => {
     if (!isManaged) return { reasons: [{ kind: 'control-plane-down' }] };
     if (nodeReady(world, node) === 'True') return waitFor('not-ready', notReadyAt(run, node));
-    if (evictingTaints(world, node).some(({ key }) => key.startsWith('node.kubernetes.io/'))) return { reasons: [] };
+    if (evictingTaints(world, node).some(({ key }) => key.startsWith('node.kubernetes.io/')))
+      return waitFor('eviction', toleratedSince(run, node));
     return evictsFrom(world, node, ready) ? waitFor('taint') : { reasons: [{ kind: 'evictions-paused' }] };
   };
   return {
@@ -112,10 +113,10 @@ function onLostNode(scene: Scene, { pod, node }: PodLife): Obstacle {
   if (fate === 'held') own.push({ kind: 'not-replaced', pod: pod.metadata.name });
   if (pod.metadata.deletionTimestamp !== undefined) return { reasons: own };
   const step = scene.lost.get(node) ?? waitFor('termination');
-  const isTainted = step.wait === undefined && step.reasons.length === 0;
+  const isTainted = step.wait?.kind === 'eviction';
   const tolerated = tolerationOf(pod, isTainted ? evictingTaints(world, node) : undefined);
   if (tolerated === Infinity && step.wait?.kind !== 'not-ready') return { reasons: [...pinned, { kind: 'tolerates' }] };
-  if (isTainted) return { ...waitFor('eviction', toleratedSince(scene, node) + tolerated), reasons: own };
+  if (isTainted) return { ...waitFor('eviction', (step.wait?.at ?? 0) + tolerated), reasons: own };
   return { ...step, reasons: [...step.reasons, ...own] };
 }
 

@@ -52,7 +52,9 @@ export function workloadsOf(world: World, lives: readonly PodLife[], start: Micr
   return [...found.values()].flatMap(({ isOwn, ...workload }) => {
     const key = isOwn ? `${PREFIXES.get(workload.kind)}${workload.namespace}/${workload.name}` : undefined;
     const createdAt = world.objects.get(key ?? '')?.createdAt;
-    const hasPods = workload.lives.some(({ exists, wasUp }) => exists || (wasUp && (workload.kind === 'Pod' || !isOwn)));
+    const hasPods = workload.lives.some(
+      ({ exists, wasUp }) => exists || (wasUp && (workload.kind === 'Pod' || !isOwn)),
+    );
     if (createdAt === undefined ? !hasPods : createdAt >= start && !workload.lives.some(({ wasUp }) => wasUp))
       return [];
     return { ...workload, key, ...desiredOf(world, workload.kind, key, workload.lives) };
