@@ -29,3 +29,6 @@ export type SnapshotNote = {
   readonly kind: 'broken' | 'missing' | 'not-simulated' | 'skipped';
   readonly text: string;
 };
+
+/** Marks a Pod whose own scheduler the default one stands in for, so that its workload gets no verdict. */
+export const OTHER_SCHEDULER = 'snapshot.kubarium.io/other-scheduler';

@@ -1,4 +1,5 @@
 // Takes the objects from the files. This is the only step that sees fields which aren't allowed, and it copies none of their values.
+import { OTHER_SCHEDULER } from '../contracts/snapshot.ts';
 import { Cloud } from '../api/protocols/cloud.ts';
 import { DEFAULT_CLASS, NO_PROVISIONER } from '../api/storage.ts';
 import { at, list, record, str, strings } from '../cli/kubectl/object.ts';
@@ -103,8 +104,10 @@ function translate({ notes }: Inventory, item: Item, raw: JsonObject): void {
     case 'Pod':
       if (annotation(MIRROR) !== '' && item.spec.nodeName !== undefined)
         item.metadata.annotations = { [MIRROR]: 'true' };
-      if (!['', 'default-scheduler'].includes(str(raw, 'spec', 'schedulerName')))
+      if (!['', 'default-scheduler'].includes(str(raw, 'spec', 'schedulerName'))) {
         notes.add('not-simulated', 'The default scheduler stands in for the scheduler of these Pods', pathOf(item));
+        item.metadata.annotations = { ...item.metadata.annotations, [OTHER_SCHEDULER]: 'true' };
+      }
       if (list(raw, 'spec', 'resourceClaims').length > 0)
         notes.add('not-simulated', "The ResourceClaims of these Pods don't limit where they can run", pathOf(item));
       break;

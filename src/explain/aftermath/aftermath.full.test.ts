@@ -171,13 +171,13 @@ describe('a cluster with one node in each of three zones', () => {
         "bare": "down | It has no controller, so nothing recreates it, even after a heal.",
         "big": "no-room | 1 of 3 Pods Pending | No remaining node has 2500m CPU free.",
         "cart": "recovered | no Ready Pod for M:SS | Both replicas ran on n2.",
-        "custom": "not-judged | It uses the scheduler volcano, which isn't simulated.",
+        "custom": "not-judged | It uses another scheduler, which isn't simulated.",
         "db": "down | Its volume is in b. The StatefulSet won't replace db-0 while its node is unreachable.",
         "filler": "no-room | 1 of 2 Pods Pending | No remaining node has 1 CPU free. It was preempted for a Pod with a higher priority.",
         "fragile": "down | The Job has failed, and won't be retried even after a heal.",
         "huge": "not-judged | It had no Ready Pod before the fault.",
         "idle": "not-judged | It is scaled to zero.",
-        "kafka": "not-judged | An operator manages its Pods, and operators aren't simulated.",
+        "kafka": "not-judged | An operator or another controller that isn't simulated manages its Pods.",
         "local": "not-judged | This DaemonSet only serves the lost nodes.",
         "patient": "recovered | no Ready Pod for M:SS | Its only replica ran on n2.",
         "queue": "short | 2 of 3 Pods Ready | The StatefulSet won't replace queue-2 while its node is unreachable.",
@@ -202,13 +202,13 @@ describe('a cluster with one node in each of three zones', () => {
         "bare": "down | It has no controller, so nothing recreates it, even after a heal.",
         "big": "kept | It lost 1 of 3 Pods for a while.",
         "cart": "recovered | no Ready Pod for M:SS | Both replicas ran on n2.",
-        "custom": "not-judged | It uses the scheduler volcano, which isn't simulated.",
+        "custom": "not-judged | It uses another scheduler, which isn't simulated.",
         "db": "recovered | no Ready Pod for M:SS | Its only replica ran on n2.",
         "filler": "kept | It was preempted for a Pod with a higher priority.",
         "fragile": "down | The Job has failed, and won't be retried even after a heal.",
         "huge": "not-judged | It had no Ready Pod before the fault.",
         "idle": "not-judged | It is scaled to zero.",
-        "kafka": "not-judged | An operator manages its Pods, and operators aren't simulated.",
+        "kafka": "not-judged | An operator or another controller that isn't simulated manages its Pods.",
         "local": "not-judged | This DaemonSet only serves the lost nodes.",
         "patient": "recovered | no Ready Pod for M:SS | Its only replica ran on n2.",
         "queue": "kept | It lost 1 of 3 Pods for a while.",
@@ -239,7 +239,7 @@ describe('a cluster with one node in each of three zones', () => {
         "apart": "no-room | 1 of 3 Pods Pending | The remaining nodes would violate Pod affinity or anti-affinity rules.",
         "big": "kept",
         "cart": "kept",
-        "custom": "not-judged | It uses the scheduler volcano, which isn't simulated.",
+        "custom": "not-judged | It uses another scheduler, which isn't simulated.",
         "db": "kept",
         "filler": "no-room | 1 of 2 Pods Pending | No remaining node has 1 CPU free. It was preempted for a Pod with a higher priority.",
         "huge": "not-judged | It had no Ready Pod before the fault.",
@@ -263,7 +263,7 @@ describe('a cluster with one node in each of three zones', () => {
   });
 });
 
-test('waits for the eviction rate limit, and knows when a zone is too broken for evictions', async () => {
+test('waits for the eviction rate limit, and knows when a zone is too broken for evictions @sweep', async () => {
   const run = await start(['a', 'a', 'a', 'a', 'b']);
   await run.must('kubectl cordon n4 n5');
   await apply(run, [workload('Deployment', 'web', 3)]);

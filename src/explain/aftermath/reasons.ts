@@ -54,9 +54,9 @@ function reasonText(reason: Reason, { kind, readyBefore }: WorkloadOutcome): str
     case 'already-short':
       return 'It was short of replicas before, too.';
     case 'operator':
-      return "An operator manages its Pods, and operators aren't simulated.";
+      return "An operator or another controller that isn't simulated manages its Pods.";
     case 'other-scheduler':
-      return `It uses the scheduler ${reason.scheduler}, which isn't simulated.`;
+      return "It uses another scheduler, which isn't simulated.";
     case 'already-down':
       return 'It had no Ready Pod before the fault.';
     case 'scaled-to-zero':
@@ -64,7 +64,7 @@ function reasonText(reason: Reason, { kind, readyBefore }: WorkloadOutcome): str
     case 'lost-with-nodes':
       return 'This DaemonSet only serves the lost nodes.';
     case 'no-budgets':
-      return 'The snapshot has no PodDisruptionBudgets to check.';
+      return 'Its PodDisruptionBudgets are unknown.';
   }
 }
 

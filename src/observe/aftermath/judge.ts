@@ -1,4 +1,5 @@
 import { isPodTerminal, podCondition } from '../../api/pods.ts';
+import { OTHER_SCHEDULER } from '../../contracts/snapshot.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import { otherScheduler } from '../selectors/other-scheduler.ts';
@@ -83,8 +84,8 @@ function shortfallOf(ready: number, pending: number, reasons: readonly Reason[])
 
 function excuseOf(workload: Workload, lives: readonly PodLife[], readyBefore: number): NotJudged | undefined {
   if (workload.key === undefined) return { kind: 'operator' };
-  const scheduler = otherScheduler(lives[0]?.pod.spec);
-  if (scheduler !== undefined) return { kind: 'other-scheduler', scheduler };
+  if (lives.some(({ pod }) => otherScheduler(pod.spec) ?? pod.metadata.annotations?.[OTHER_SCHEDULER]))
+    return { kind: 'other-scheduler' };
   if (lives.length === 0 && workload.lives.length > 0) return { kind: 'lost-with-nodes' };
   if (workload.desired === 0 && workload.kind !== 'Job') return { kind: 'scaled-to-zero' };
   return readyBefore === 0 ? { kind: 'already-down' } : undefined;

@@ -91,9 +91,7 @@ export type Reason =
   | NotJudged;
 
 export type NotJudged =
-  | { readonly kind: 'operator' }
-  | { readonly kind: 'other-scheduler'; readonly scheduler: string }
-  | { readonly kind: 'already-down' | 'scaled-to-zero' }
+  | { readonly kind: 'operator' | 'other-scheduler' | 'already-down' | 'scaled-to-zero' }
   /** A DaemonSet that only runs on the lost nodes. */
   | { readonly kind: 'lost-with-nodes' }
   /** The snapshot doesn't say which PodDisruptionBudgets exist. */

@@ -44,11 +44,7 @@ function Drain({ drain, explain }: { drain: DrainOutcome; explain: Explain }): R
             why={(button) => explain(budget.key, button)}
           />
         ))}
-        {drain.budgets.length === 0 && (
-          <li>
-            {drainText(drain)} The terminal shows kubectl’s reason.
-          </li>
-        )}
+        {drain.budgets.length === 0 && <li>{drainText(drain)} The terminal shows kubectl’s reason.</li>}
       </ul>
     </section>
   );

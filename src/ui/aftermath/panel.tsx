@@ -2,6 +2,8 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { AFTERMATH_SCOPE, aftermathTitle, waitText } from '../../explain/aftermath/summary.ts';
 import type { Aftermath } from '../../observe/aftermath/types.ts';
 import { Icon } from '../base/icons.tsx';
+import { CommandButton } from '../commands/command-button.tsx';
+import { TRY_EVERY_FAULT } from '../palette/surprises.ts';
 import type { Run } from '../session/run.ts';
 import { MAX_SKIP } from '../session/skip.ts';
 import { useRun, useRunState, useTrace } from '../session/use-run.ts';
@@ -22,6 +24,7 @@ export function AftermathPanel(): ReactNode {
   useTrace(({ ticks, status }) => (status.running ? Math.floor(ticks.any / TICKS) : `${ticks.any} ${status.now}`));
   useVeil();
   const aftermath = shownAftermath(run);
+  const isSnapshot = useRunState((state) => state.isSnapshot);
   const isPhone = useIsPhone();
   const [choice, setChoice] = useState<boolean>();
   const isInspecting = useFrame().inspector.open;
@@ -48,15 +51,20 @@ export function AftermathPanel(): ReactNode {
           <Icon name={isOpen ? 'close' : 'down'} />
         </button>
       </h2>
-      {isOpen && <p className={css.scope}>{AFTERMATH_SCOPE}</p>}
+      {(isOpen || isPhone) && <p className={css.scope}>{AFTERMATH_SCOPE}</p>}
       {isOpen && (
-        <div className={css.body}>
+        <div className={css.body} tabIndex={-1}>
           {aftermath.settled ? (
             <OutcomeList aftermath={aftermath} explain={explain} />
           ) : (
             <Waits aftermath={aftermath} />
           )}
         </div>
+      )}
+      {isOpen && run.peers === undefined && isSnapshot && (
+        <footer>
+          <CommandButton command={TRY_EVERY_FAULT} className={css.button} />
+        </footer>
       )}
     </aside>
   );
@@ -66,16 +74,16 @@ export function AftermathPanel(): ReactNode {
 function useExplain(run: Run, isInspecting: boolean): (key: string, button: HTMLElement) => void {
   const asker = useRef<HTMLElement>(undefined);
   useEffect(() => {
-    if (isInspecting) return;
-    asker.current?.focus();
-    asker.current = undefined;
+    if (asker.current === undefined) return;
+    const next = isInspecting ? document.querySelector<HTMLElement>('[data-panel="inspector"]') : asker.current;
+    // The inspector's contents may still be loading.
+    if (isInspecting) next?.setAttribute('tabindex', '-1');
+    else asker.current = undefined;
+    next?.focus();
   }, [isInspecting]);
   return (key, button) => {
     asker.current = button;
     ask(run, { kind: 'object', key });
-    requestAnimationFrame(() =>
-      document.querySelector<HTMLElement>('[data-panel="inspector"] [role="tabpanel"]')?.focus(),
-    );
   };
 }
 
@@ -94,6 +102,7 @@ function Waits({ aftermath }: { readonly aftermath: Aftermath }): ReactNode {
       {!replaying && (
         <button
           type="button"
+          ref={passFocus}
           className={css.button}
           onClick={() => void (skipping ? run.playhead.stopSkip() : skipToVerdict(run))}
         >
@@ -103,6 +112,11 @@ function Waits({ aftermath }: { readonly aftermath: Aftermath }): ReactNode {
     </section>
   );
 }
+
+/** The verdicts replace the button, which would take the keyboard's focus with it. */
+const passFocus = (button: HTMLButtonElement) => (): void => {
+  if (document.activeElement === button) button.closest<HTMLElement>('[tabindex="-1"]')?.focus();
+};
 
 /** A skip ends at each notice, and there are many on the way. */
 async function skipToVerdict(run: Run): Promise<void> {

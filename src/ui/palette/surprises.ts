@@ -16,7 +16,7 @@ const MONKEY: Command = {
   },
 };
 
-const TRY_EVERY_FAULT: Command = {
+export const TRY_EVERY_FAULT: Command = {
   name: 'Try every node and zone',
   icon: 'power',
   description: 'Simulates each outage and drain, the riskiest first',
