@@ -21,7 +21,7 @@ test('the panel waits for the outcome, explains it, and follows the playhead', a
 
   const why = panel.getByRole('button', { name: 'Why? default/web' });
   await why.press('Enter');
-  await expect(page.locator('[data-panel="inspector"]:focus')).toContainText('PodDisruptionBudget');
+  await expect(page.locator('[data-panel="inspector"] :focus')).toContainText('allows no evictions');
   await page.keyboard.press('Escape');
   await expect(why).toBeFocused();
 

@@ -74,12 +74,17 @@ export function AftermathPanel(): ReactNode {
 function useExplain(run: Run, isInspecting: boolean): (key: string, button: HTMLElement) => void {
   const asker = useRef<HTMLElement>(undefined);
   useEffect(() => {
-    if (asker.current === undefined) return;
-    const next = isInspecting ? document.querySelector<HTMLElement>('[data-panel="inspector"]') : asker.current;
-    // The inspector's contents may still be loading.
-    if (isInspecting) next?.setAttribute('tabindex', '-1');
-    else asker.current = undefined;
-    next?.focus();
+    if (!isInspecting) {
+      asker.current?.focus();
+      asker.current = undefined;
+    }
+    if (asker.current === undefined) return undefined;
+    let frame = requestAnimationFrame(function focusWhenLoaded() {
+      const answer = document.querySelector<HTMLElement>('[data-panel="inspector"] [role="tabpanel"]');
+      if (answer === null) frame = requestAnimationFrame(focusWhenLoaded);
+      else answer.focus({ preventScroll: true });
+    });
+    return () => cancelAnimationFrame(frame);
   }, [isInspecting]);
   return (key, button) => {
     asker.current = button;
