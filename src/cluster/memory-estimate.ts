@@ -5,6 +5,8 @@ import type { Topology } from './topology.ts';
 export const USABLE_SHARE = 0.7;
 
 const BASE_BYTES = 40_000_000;
+/** An object of a snapshot is in the topology, on etcd's disk and in several caches. */
+const OBJECT_BYTES = 20_000;
 
 function workerBytes({ bare, nodes }: Topology): number {
   if (bare) return 50_000;
@@ -13,7 +15,8 @@ function workerBytes({ bare, nodes }: Topology): number {
 
 /** The heap that the simulation needs to boot. It errs on the low side, because Node rejects a cluster based on it. */
 export function bootBytes(topology: Topology): number {
-  return BASE_BYTES + topology.workers * workerBytes(topology);
+  const objects = topology.snapshot?.objects.length ?? 0;
+  return BASE_BYTES + topology.workers * workerBytes(topology) + objects * OBJECT_BYTES;
 }
 
 /** A round number of workers that can boot in so many bytes. */

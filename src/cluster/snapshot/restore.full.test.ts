@@ -1,6 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Pod } from '../../api/types.gen.ts';
+import { Watched } from '../../explain/headline/watched.testing.ts';
+import { stepsOf } from '../../explain/why.ts';
 import { InvariantChecks } from '../../observe/invariants/index.ts';
+import { controlPlanesOf } from '../../observe/model/local-cluster.ts';
 import { StoryObserver } from '../../observe/story/observer.ts';
 import { MINUTE, SECOND, type JsonObject } from '../../sim/env.ts';
 import { readSnapshot } from '../../snapshot/read.ts';
@@ -18,9 +21,15 @@ describe('a cluster from a snapshot', () => {
   const observer = new StoryObserver();
   const db = (): Pod | undefined => cluster.view.get<Pod>('/registry/pods/shop/db-0');
   const notices = () => observer.story().notices.map(({ text }) => text);
+  let watched: Watched;
   let cluster: Cluster;
   beforeAll(async () => {
-    cluster = new Cluster({ topology, onTrace: (events) => void [checks.see(events), observer.see(events)] });
+    watched = new Watched(topology);
+    watched.listener = (events) => {
+      checks.see(events);
+      observer.see(events);
+    };
+    cluster = watched.cluster;
     expect(await cluster.boot()).toBe(true);
   });
 
@@ -41,6 +50,13 @@ describe('a cluster from a snapshot', () => {
     expect(await cluster.type('kubectl get pod db-0 -n shop -o wide --no-headers')).toMatch(
       /1\/1 +Running +0 +24h +10\.244\.1\.\d/,
     );
+  });
+
+  it('explains objects that have no history, and reports only the Pod that was Pending', () => {
+    const [origin] = stepsOf(watched.model.history, '/registry/pods/shop/db-0', undefined, cluster.now);
+    expect(origin?.says.does).toBe('It came from the snapshot');
+    expect(controlPlanesOf(watched.model.world)).toEqual(['cp-1-managed']);
+    expect(watched.text).toMatch(/Pod pending|pending .*Pending/);
   });
 
   it('gives a disk to another Node of its zone six minutes after its Pod has left a lost Node', async () => {

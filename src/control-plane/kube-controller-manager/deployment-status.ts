@@ -182,7 +182,8 @@ function isTimedOut(d: Deployment, condition: DeploymentCondition | undefined, n
 /** Checks a rollout without progress again one second after its deadline. */
 function nextDeadline(d: Deployment, status: DeploymentStatus, now: Micros): Micros | undefined {
   const current = conditionOf(d.status?.conditions, 'Progressing');
-  if (!hasDeadline(d) || current === undefined) return undefined;
+  // A condition from a snapshot has no update time, so its deadline would always seem to have just passed.
+  if (!hasDeadline(d) || current?.lastUpdateTime === undefined) return undefined;
   if (isComplete(d, status) || current.reason === TIMED_OUT) return undefined;
   return Math.max(0, deadlineOf(d, current) - now) + SECOND;
 }

@@ -3,6 +3,7 @@ import { causesOfConnection } from '../causes/request.ts';
 import { originOf } from '../questions/steps.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { applicationOf } from '../../observe/notices/pods.ts';
+import { isSnapshotRun } from '../../observe/store/snapshot-start.ts';
 import { nameIn, PREFIX, readAs } from '../../observe/store/stored.ts';
 import { SECOND } from '../../sim/env.ts';
 import { podsOf } from '../../observe/model/pods.ts';
@@ -21,6 +22,8 @@ const DNS = `${PREFIX.deployments}kube-system/coredns`;
 
 function ofDns(moment: Moment): Headline | undefined {
   const { world } = moment;
+  // Nothing runs in a snapshot's Pods, and its name servers can have any name.
+  if (isSnapshotRun(world)) return undefined;
   const works = podsOf(world).some(
     ({ namespace, name, shape }) => shape === 'running' && namespace === 'kube-system' && name.startsWith('coredns-'),
   );

@@ -1,4 +1,5 @@
 import type { OwnerReference, Pod } from '../../api/types.gen.ts';
+import { memoizeWeakly } from '../../lib/memoize.ts';
 import { isSystem } from '../selectors/system-namespaces.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
 import type { StoredObject, World } from './world.ts';
@@ -56,18 +57,24 @@ function parentOfJob(world: World, namespace: string, name: string): string | un
 /** Two revisions of one application stand side by side, so their colours count more than those of other applications. */
 const SIBLING = 100;
 
+/** A snapshot brings hundreds of revisions at once, and each looks at every pod. */
+const namesOf = memoizeWeakly((stored: StoredObject) => {
+  const pod = readAs('pods', stored);
+  return { revision: revisionOf(pod), application: applicationOf(pod) };
+});
+
 function rarestColour(world: World, pod: Partial<Pod>): number {
   const uses = new Map<number, number>();
   let hasSibling = false;
   const counted = new Set<string>();
   const application = applicationOf(pod);
   for (const stored of world.pods.values()) {
-    const other = readAs('pods', stored);
-    const revision = revisionOf(other);
-    const colour = world.colours.get(revision);
-    if (colour === undefined || counted.has(revision)) continue;
-    counted.add(revision);
-    const isSibling = applicationOf(other) === application;
+    const other = namesOf(stored);
+    if (counted.has(other.revision)) continue;
+    counted.add(other.revision);
+    const colour = world.colours.get(other.revision);
+    if (colour === undefined) continue;
+    const isSibling = other.application === application;
     hasSibling ||= isSibling;
     uses.set(colour, (uses.get(colour) ?? 0) + (isSibling ? SIBLING : 1));
   }

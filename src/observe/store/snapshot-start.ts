@@ -26,9 +26,9 @@ export const hasControlPlaneStarted = ({ objects }: Objects): boolean => SIGNS_O
 export function hasMachineStarted({ objects }: Objects, name: string): boolean {
   const node = objects.get(PREFIX.nodes + name);
   if (node === undefined) return false;
-  const isReady = isConditionTrue(readAs('nodes', node).status?.conditions, 'Ready');
-  if (node.createRevision > FIRST_REVISION) return isReady;
-  return !isReady || objects.get(`${PREFIX.leases}kube-node-lease/${name}`)?.version !== 1;
+  const isReady = (): boolean => isConditionTrue(readAs('nodes', node).status?.conditions, 'Ready');
+  if (node.createRevision > FIRST_REVISION) return isReady();
+  return objects.get(`${PREFIX.leases}kube-node-lease/${name}`)?.version !== 1 || !isReady();
 }
 
 export const hasSnapshotStarted = (store: Objects, machines: readonly { readonly name: string }[]): boolean =>

@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { defaultTopology } from '../../cluster/topology.ts';
 import { machineReady } from '../../observe/model/pods.ts';
+import { hasMachineStarted, isSnapshotRun } from '../../observe/store/snapshot-start.ts';
 import { nodeMachines } from '../session/node-machines.ts';
 import type { Started } from '../session/start-run.ts';
 import { usePage, useRun, useRunState } from '../session/use-run.ts';
@@ -22,7 +23,9 @@ function Progress(): ReactNode {
   const world = useWorld('objects');
   const machines = useRunState((state) => state.machines);
   const isPoweredOn = useRunState((state) => state.session !== undefined);
-  const states = nodeMachines(machines, run.options.topology).map(({ name }) => machineReady(world, name));
+  const states = nodeMachines(machines, run.options.topology).map(({ name }) =>
+    isSnapshotRun(world) && !hasMachineStarted(world, name) ? 'False' : machineReady(world, name),
+  );
   const joined = states.filter((state) => state !== '').length;
   const ready = states.filter((state) => state === 'True').length;
   return (

@@ -9,7 +9,8 @@ export function openSmallerCluster(page: Page, { options, work }: Run, workers: 
   const next = address.has('workers') ? address : new URLSearchParams();
   next.set('workers', String(workers));
   history.replaceState(null, '', `#${next.toString()}`);
-  const topology = { ...options.topology, workers };
+  // A snapshot can't shrink, so an ordinary cluster replaces it.
+  const topology = { ...(options.topology['machines'] === undefined && options.topology), workers };
   void page.open(
     optionsOf(options.seed, topology, page.hasGateway),
     files.size + drafts.size > 0 ? { files, drafts } : undefined,

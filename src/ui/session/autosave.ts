@@ -14,6 +14,8 @@ import { deleteOldRuns, listSavedRuns, retireRun, storeRun, unsaved } from './sa
 /** Milliseconds between two saves: after a change of the user, and while only time passes. */
 const AFTER_CHANGE = 300;
 const WHILE_RUNNING = 5_000;
+/** Each save of a snapshot can write megabytes. */
+const WHILE_SNAPSHOT_RUNS = 30_000;
 /** The key of this tab's last autosave in sessionStorage, which outlasts a reload. */
 const OWN_RUN = storageName('kubarium.run');
 
@@ -154,7 +156,7 @@ class Saver {
       unsubscribe = this.#shown.work.state.subscribe(saveSoon);
       saveSoon();
     });
-    const timer = setInterval(saveSoon, WHILE_RUNNING);
+    const timer = setInterval(saveSoon, run.options.topology['snapshot'] ? WHILE_SNAPSHOT_RUNS : WHILE_RUNNING);
     this.#stop = () => {
       unsubscribe();
       unfollow();

@@ -1,6 +1,7 @@
 // The IndexedDB database of the autosaves. class.html reads it too, so this file knows no recordings.
 import { openDB, type IDBPDatabase } from 'idb';
 import { storageName } from '../base/remembered.ts';
+import { unpackSnapshot } from './packed-snapshot.ts';
 
 export const RUNS = 'runs';
 export const BY_TIME = 'savedAt';
@@ -31,5 +32,5 @@ function disconnect(): void {
 
 /** The newest run comes first. */
 export async function readStoredRuns(): Promise<unknown[]> {
-  return (await withDatabase((database) => database.getAllFromIndex(RUNS, BY_TIME))).reverse();
+  return (await withDatabase((database) => database.getAllFromIndex(RUNS, BY_TIME))).reverse().map(unpackSnapshot);
 }

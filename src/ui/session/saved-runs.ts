@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { isObject } from '../../lib/json.ts';
 import { disposableRuns } from './disposable-runs.ts';
+import { packSnapshot } from './packed-snapshot.ts';
 import { readStoredRuns, RUNS, withDatabase } from './run-database.ts';
 import { parseSavedRun, type SavedRun, type StoredRun } from './saved-run.ts';
 
@@ -19,7 +20,7 @@ export async function listSavedRuns(): Promise<SavedRun[]> {
 export function storeRun(run: StoredRun): Promise<void> {
   return withDatabase(async (database) => {
     const transaction = database.transaction(RUNS, 'readwrite');
-    const writing = transaction.store.put(run);
+    const writing = transaction.store.put(packSnapshot(run));
     // A page that closes gets no more events, so it cannot wait for the automatic commit.
     transaction.commit();
     await Promise.all([writing, transaction.done]);
