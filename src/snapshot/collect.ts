@@ -13,11 +13,11 @@ import { Inventory, loadedKind, pathOf, type Item, type KindName } from './inven
 export const REVISION = 'deployment.kubernetes.io/revision';
 export const MIRROR = 'kubernetes.io/config.mirror';
 const DISKS = 'csi awsElasticBlockStore gcePersistentDisk azureDisk cinder vsphereVolume rbd iscsi fc'.split(' ');
-const UNLOADED_KINDS: Readonly<Record<string, string>> = {
-  CronJob: 'CronJobs start no new Jobs',
-  HorizontalPodAutoscaler: "HorizontalPodAutoscalers don't run, so these keep their current number of replicas",
-  ResourceQuota: "ResourceQuotas aren't enforced",
-};
+const UNLOADED_KINDS: ReadonlyMap<string, string> = new Map([
+  ['CronJob', 'CronJobs start no new Jobs'],
+  ['HorizontalPodAutoscaler', "HorizontalPodAutoscalers don't run, so the number of replicas stays as it was"],
+  ['ResourceQuota', "ResourceQuotas aren't enforced"],
+]);
 
 export interface Collected {
   readonly inventory: Inventory;
@@ -75,8 +75,9 @@ function take(inventory: Inventory, raw: JsonObject): void {
   const kind = loadedKind(str(raw, 'apiVersion'), str(raw, 'kind'))?.kind as KindName | undefined;
   const path = [str(raw, 'metadata', 'namespace'), str(raw, 'metadata', 'name')].filter(Boolean).join('/');
   if (kind === undefined) {
-    if (Object.hasOwn(UNLOADED_KINDS, str(raw, 'kind')))
-      notes.add('not-simulated', UNLOADED_KINDS[str(raw, 'kind')] ?? '', path);
+    const effect = UNLOADED_KINDS.get(str(raw, 'kind'));
+    if (effect !== undefined) notes.add('not-simulated', effect, path);
+    else notes.add('skipped', "Kinds that aren't loaded", str(raw, 'kind') || '(no kind)');
     return;
   }
   if (kind === 'Pod' && hasFinished(raw)) return notes.add('skipped', 'Pods that had finished', path);

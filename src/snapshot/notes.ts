@@ -1,7 +1,7 @@
 import type { SnapshotNote } from '../contracts/snapshot.ts';
 import { listed } from '../observe/selectors/words.ts';
 
-const MAX_NAMES = 8;
+const MAX_NAMES = 6;
 /** The names of skipped objects haven't been validated. */
 const MAX_NAME_LENGTH = 320;
 

@@ -159,6 +159,7 @@ describe('what is inferred', () => {
       Missing from the snapshot:
       - Controllers that were rebuilt from their Pods: ReplicaSet shop/lost-9.
       - PriorityClasses that were rebuilt from their Pods: high.
+      - The snapshot may not cover all namespaces. If Pods are missing, nodes have more room here than in reality. Take it with -A.
 
       Not simulated:
       - This simulates scheduling, not your programs. Nothing runs in the Pods, so every new Pod becomes Ready, and no node is added or replaced.
@@ -167,6 +168,7 @@ describe('what is inferred', () => {
       - The cluster runs Kubernetes 1.24, but the simulation behaves like 1.35.
 
       Skipped:
+      - Kinds that aren't loaded: Secret and ConfigMap.
       - Pods that had finished: shop/finished.
       - Objects that were being deleted: Pod shop/leaving.
       "

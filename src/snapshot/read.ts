@@ -15,7 +15,7 @@ import { settleWorkloads } from './workloads.ts';
 export { SnapshotError };
 
 const NO_BUDGETS =
-  "The snapshot doesn't show all PodDisruptionBudgets, so drains get no verdict. If the cluster has none, prove it by opening the output of this command too: kubectl get --raw /apis/policy/v1/poddisruptionbudgets";
+  "The snapshot doesn't show all PodDisruptionBudgets, so drains get no verdict. If the cluster has none, open the snapshot together with a .json file that has the output of: kubectl get --raw /apis/policy/v1/poddisruptionbudgets";
 
 /** Returns a topology as `parseTopology` takes it. Throws SnapshotError. `onProgress` gets the share of objects read. */
 export async function readSnapshot(
@@ -54,6 +54,6 @@ export async function readSnapshot(
     })),
   ];
   const snapshot = { objects: objects as unknown as JsonObject[], hasBudgets, notes: notes.list() };
-  const cluster = { version, controlPlanes: 1, controlPlaneNodes: false, cloud: true, nodes: 'light' };
+  const cluster = { version, controlPlanes: 1, controlPlaneNodes: false, nodes: 'light' };
   return { ...cluster, workers: machines.length, machines, snapshot };
 }

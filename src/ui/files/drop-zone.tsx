@@ -1,5 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
-import { usePage, useRun } from '../session/use-run.ts';
+import { usePage, useRun, useView } from '../session/use-run.ts';
 import css from '../widgets/keeping.module.css';
 import { complain } from '../widgets/modal.tsx';
 import { isSnapshot } from './is-snapshot.ts';
@@ -38,8 +38,11 @@ export function DropZone({ take }: Props): ReactNode {
       addEventListener(type, listen, { capture: true, signal: listening.signal });
     return () => listening.abort();
   }, [page, run, take]);
+  // That dialog has a target of its own.
+  const opensSnapshot = useView((view) => view.dialog === 'snapshot');
   return (
-    isOver && (
+    isOver &&
+    !opensSnapshot && (
       <div className={css.drop} data-drop>
         {take
           ? 'Drop manifests to run a drill on them'

@@ -18,6 +18,7 @@ export function SnapshotDialog(): ReactNode {
 
 function OpenDialog(): ReactNode {
   const run = useRun();
+  const reading = useReading((state) => state.reading);
   // Closing the dialog in any way cancels. An unmount alone may be React's rehearsal in development.
   useEffect(
     () => () => void (run.view.getState().dialog !== 'snapshot' && useReading.getState().reading?.cancel()),
@@ -37,8 +38,8 @@ function OpenDialog(): ReactNode {
         </p>
       </div>
       <div className={app.row}>
-        <button type="button" className={app.button} onClick={() => closeDialog(run)}>
-          Close
+        <button type="button" className={app.button} onClick={() => (reading ? reading.cancel() : closeDialog(run))}>
+          {reading ? 'Cancel' : 'Close'}
         </button>
       </div>
     </Modal>
@@ -71,19 +72,11 @@ function Files(): ReactNode {
       <p role="status">
         {reading ? 'Reading the snapshot…' : 'Then drop cluster.json here. It replaces the current run.'}
       </p>
-      {reading ? (
-        <div className={keeping.buttons}>
-          <progress aria-label="Reading the snapshot" value={reading.share} />
-          <button type="button" className={app.button} autoFocus onClick={() => reading.cancel()}>
-            Cancel
-          </button>
-        </div>
-      ) : (
-        <div className={keeping.buttons}>
-          <FilePicker label="Choose files" take={(picked) => openSnapshot(page, picked)} />
-          <FilePicker label="Choose a folder" take={(picked) => openSnapshot(page, picked)} folder />
-        </div>
-      )}
+      <div className={keeping.buttons}>
+        <FilePicker label="Choose files" take={(picked) => openSnapshot(page, picked)} />
+        <FilePicker label="Choose a folder" take={(picked) => openSnapshot(page, picked)} folder />
+      </div>
+      {reading && <progress aria-label="Reading the snapshot" value={reading.share} />}
     </div>
   );
 }
