@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Apps } from './apps.ts';
 import type { AppPod, Card, Row } from './model.ts';
+import { narrowName } from './columns.ts';
 import { groupByNamespace } from './namespace-groups.ts';
 
 function row(id: string, shapes: readonly AppPod['shape'][] = ['running'], more: Partial<Row> = {}): Row {
@@ -59,3 +60,10 @@ it('tells every kind of trouble in a folded namespace, the gravest first', () =>
     ],
   ]);
 });
+
+it.each([
+  ['worker-12', 'w12'],
+  ['ip-10-0-1-110.ec2.internal', '1-110'],
+  ['gke-prod-pool-1a2b3c4d-x9zq', 'x9zq'],
+  ['aks-pool-12345678-vmss00000a', '0000a'],
+])('shortens %s to %s in a narrow column', (title, short) => expect(narrowName({ title })).toBe(short));

@@ -58,7 +58,7 @@ export function VerdictList({
                 {[verdictTitle(own, workload.verdict), figuresText(workload)].filter(Boolean).join(' · ')}
               </span>
               {isBetter(workloadId(workload)) && <em> better</em>}
-              <small>
+              <small data-bare={workload.reasons.length === 0 || undefined}>
                 {reasonsText(workload)}{' '}
                 <button
                   type="button"
