@@ -100,7 +100,7 @@ test.describe('151 workers', () => {
     await machine('worker-80').hover();
     await page.mouse.wheel(0, -100);
     await expect.poll(async () => (await boxOf(machine('worker-80'))).width).toBeGreaterThan(600);
-    await page.getByRole('main').getByRole('button', { name: 'web', exact: true }).click();
+    await machine('worker-80').getByRole('button', { name: 'web', exact: true }).click();
     await expect(title()).toHaveText('web');
   });
 });

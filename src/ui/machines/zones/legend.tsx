@@ -43,7 +43,7 @@ export function useGroups(pods: readonly ShownPod[], { query = '', picked, ...ch
       colourOf: (pod) => palette.get(group(pod)) ?? NO_COLOUR,
       groupOf: group,
       ...(text !== '' && { isFound: (pod) => isFound(pod, text, isExact) }),
-      ...(picked !== undefined && { isFound: isPicked }),
+      ...((picked === OTHER || palette.has(picked ?? '')) && { isFound: isPicked }),
     };
     return { grouping, palette, look };
   }, [grouping, palette, text, isExact, picked]);

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { lightNodeText } from '../../../contracts/light-node.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { counted } from '../../../observe/selectors/words.ts';
 import { FaultChip } from '../../palette/fault-chip.tsx';
@@ -53,7 +52,6 @@ export function NodeDetail({ view, pods, look, chips, ...marks }: Props): ReactN
             </button>
           ))}
         </div>
-        {view.isLight && <p>{lightNodeText('This')}</p>}
       </div>
       <div className={css.namespaces}>
         {pods.length === 0 && <p>No Pods</p>}
