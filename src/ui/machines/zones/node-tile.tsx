@@ -115,14 +115,24 @@ interface HeadProps {
 
 const SEPARATOR = 11;
 const ICON = 16;
+/** Characters. A name only gets shorter than this to make room for the first note. */
+const MIN_NAME = 5;
 
-/** The name gets shorter if the first note needs the room. */
+/** A name that has to be shortened anyway leaves room for two notes. */
 function Head({ view, chips, room, font }: HeadProps): ReactNode {
   const notes = nodeNotes(view);
   const names = shortNames(view.machine.shortName ?? view.machine.name);
   const noteFont = Math.max(11, font - 1);
-  const first = textWidth(notes[0]?.texts.at(-1) ?? '', noteFont) + SEPARATOR;
-  const name = names.find((text) => textWidth(text, font) + first <= room) ?? names.at(-1) ?? '';
+  const fits = (name: string, texts: readonly (string | undefined)[]): boolean =>
+    textWidth(name, font) + texts.reduce((sum, text = '') => sum + textWidth(text, noteFont) + SEPARATOR, 0) <= room;
+  const [whole = '', ...shortened] = names;
+  const leading = notes.slice(0, 2).map(({ texts }) => texts[0]);
+  const briefest = [notes[0]?.texts.at(-1)];
+  const choices = [
+    ...[whole].filter((text) => fits(text, briefest)),
+    ...shortened.filter((text) => text.length >= MIN_NAME && fits(text, leading)),
+  ];
+  const name = choices[0] ?? shortened.find((text) => fits(text, briefest)) ?? names.at(-1) ?? '';
   const beside = room - textWidth(name, font);
   const fitted = fitChips(chips, beside, SMALL_CHIP_TEXT).slice(0, 1);
   const icons = faultIconsOf({ ...view, state: 'on' }, fitted).slice(0, Math.max(0, beside / ICON));

@@ -63,8 +63,9 @@ function scoreOf({ node, bands }: ZoneLayout): number {
   return (size * (holds(node, NAMED_NODE) ? NAME_GAIN : 1)) / (bands.length > 1 ? STACKING_GAIN : 1);
 }
 
-function arranged(zones: readonly Zone[], pane: Size, heading: number, abreast: number, rows: number): ZoneLayout {
-  const sized = zones.map((zone) => ({ ...zone, columns: Math.ceil(zone.slots.length / rows) }));
+function arranged(zones: readonly Zone[], pane: Size, heading: number, abreast: number, maxRows: number): ZoneLayout {
+  const sized = zones.map((zone) => ({ ...zone, columns: Math.ceil(zone.slots.length / maxRows) }));
+  const rows = Math.max(...sized.map(({ slots, columns }) => Math.ceil(slots.length / columns)));
   const bands = Array.from({ length: Math.ceil(zones.length / abreast) }, (_, i) =>
     sized.slice(i * abreast, (i + 1) * abreast),
   );

@@ -1,10 +1,10 @@
 // The Machines view of a large cluster or a snapshot: zones fill the pane, and the control plane folds to a strip.
-import { useMemo, useRef, useState, type ReactNode } from 'react';
+import { useDeferredValue, useMemo, useRef, useState, type ReactNode } from 'react';
 import { API_MARKS, REAL_MARKS } from '../../../observe/selectors/pod-marks.ts';
 import { isSystem } from '../../../observe/selectors/system-namespaces.ts';
 import { FollowOverlay } from '../../follow/follow.tsx';
 import { useShownFaults } from '../../palette/fault-chip.tsx';
-import { useRunState } from '../../session/use-run.ts';
+import { useRunState, useView } from '../../session/use-run.ts';
 import { layoutOf, runsApps, type MachineInfo, type Role, type Size } from '../../stores/map-layout.ts';
 import { usePaneSize } from '../camera.ts';
 import { useChips } from '../chips.tsx';
@@ -30,8 +30,11 @@ export function ZoneMap({ size, tools }: { readonly size: Size; readonly tools: 
   const nodes = useNodes(machines, shown);
   const pods = useMemo(() => [...[...view.values()].flatMap((own) => own.pods), ...waiting], [view, waiting]);
   const [choices, choose] = useState<Choices>({});
-  const [isUnfolded, setUnfolded] = useState(false);
-  const groups = useGroups(pods, choices);
+  const [wantsUnfolded, setUnfolded] = useState<boolean>();
+  // Most steps of a command take place inside the control plane.
+  const isFollowing = useView(({ follow }) => follow?.kind === 'command');
+  const isUnfolded = wantsUnfolded ?? isFollowing;
+  const groups = useGroups(pods, useDeferredValue(choices));
   const chosen = useChosenPods();
   const isCrowded = pods.length > CROWD.pods;
   const look = useMemo(
