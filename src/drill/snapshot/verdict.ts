@@ -1,9 +1,10 @@
 // Decides whether a fault fails the drill, from what became of the workloads.
 import { budgetText, figuresText, reasonsText } from '../../explain/aftermath/reasons.ts';
 import { aftermathHeadline, verdictTitle } from '../../explain/aftermath/summary.ts';
+import { sentences } from '../../explain/headline/headline.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import type { Aftermath, Verdict, WorkloadOutcome } from '../../observe/aftermath/types.ts';
-import { listed } from '../../observe/selectors/words.ts';
+import { listed, sentence } from '../../observe/selectors/words.ts';
 import type { Micros } from '../../sim/env.ts';
 import type { Item, Section } from '../report/sections.ts';
 import { TRIAL_STATUSES, type TrialStatus, type TrialVerdict } from './result.ts';
@@ -28,7 +29,8 @@ export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict,
   const drains = aftermath.drains.filter(({ state }) => state !== 'drained');
   const effects = [...affected.map(({ verdict }) => EFFECTS[verdict]), ...drains.map(() => UNFINISHED_DRAIN)];
   const status = TRIAL_STATUSES.find((worst) => effects.some((effect) => effect.status === worst)) ?? 'passed';
-  const unjudged = affected.filter(({ verdict }) => verdict === 'not-judged').map(idOf);
+  const names = (wanted: Verdict) => listed(affected.filter(({ verdict }) => verdict === wanted).map(idOf), 3);
+  const pending = names('no-room');
   const budgets = drains.flatMap((drain) => drain.budgets);
   const details: Section[] = [
     { title: 'Blocking the drain', items: budgets.map((one) => ({ subject: idOf(one), text: budgetText(one) })) },
@@ -41,8 +43,8 @@ export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict,
     status,
     outcome:
       status === 'not-judged'
-        ? `The simulation can't tell whether ${listed(unjudged, 3)} would recover.`
-        : aftermathHeadline(aftermath, now).says,
+        ? `The simulation can't tell whether ${names('not-judged')} would recover.`
+        : sentences(aftermathHeadline(aftermath, now).says, pending && `Pending: ${pending}.`),
     details: details.filter(({ items }) => items.length > 0),
     severity: effects.reduce((sum, { severity }) => sum + severity, 0),
   };
@@ -50,5 +52,5 @@ export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict,
 
 function itemOf(workload: WorkloadOutcome): Item {
   const figures = figuresText(workload);
-  return { subject: idOf(workload) + (figures && ` (${figures})`), text: reasonsText(workload) };
+  return { subject: idOf(workload), text: sentences(figures && `${sentence(figures)}.`, reasonsText(workload)) };
 }

@@ -35,7 +35,8 @@ export const trialName = ({ failure, target }: Trial): string => `${TRIAL_TEXTS[
 export function trialsTitle(result: TrialsResult, strict = false): string {
   const count = (...statuses: TrialStatus[]) => result.trials.filter(({ status }) => statuses.includes(status)).length;
   const faults = counted(result.trials.length, 'fault');
-  if (count('failed') > 0) return `The cluster fails ${count('failed')} of ${faults}`;
+  const atLeast = count('untried', 'not-judged') > 0 ? 'at least ' : '';
+  if (count('failed') > 0) return `The cluster fails ${atLeast}${count('failed')} of ${faults}`;
   const status = trialsStatus(result, strict);
   if (status === 'failed') return `The cluster fails in strict mode because of ${counted(count('warning'), 'warning')}`;
   if (status === 'passed') return `The cluster survives ${result.trials.length} of ${faults}`;

@@ -172,7 +172,7 @@ function Details({ details }: Pick<TrialResult, 'details'>): ReactNode {
           <dt>{title}</dt>
           {items.map(({ subject, text }, i) => (
             <dd key={i}>
-              <b translate="no">{subject}</b> {text}
+              <b translate="no">{subject}</b> · {text}
             </dd>
           ))}
         </div>

@@ -20,7 +20,9 @@ export async function watchRun(home: Page, { title, text, recording }: Watched):
   const opening = page.open({ ...optionsOfRecording(recording, false), placement: 'in-thread', fixed: true });
   const { run } = page.state.getState();
   if (run === undefined) return;
-  run.view.getState().set({ mode: 'apps' });
+  // A snapshot's answer is the panel beside its zones, which Why? would cover.
+  const isSnapshot = recording.topology['snapshot'] !== undefined;
+  run.view.getState().set({ mode: isSnapshot ? 'machines' : 'apps' });
   run.work.setUpUntil = (run.options.failedAt ?? 0) - 1;
   const hide = showGuest(home, page, closeDrill);
   const leave = (): void => {
@@ -31,6 +33,7 @@ export async function watchRun(home: Page, { title, text, recording }: Watched):
   if ((await opening) === undefined || run.state.getState().verdict === undefined) return;
   run.view.getState().set({ toast: undefined });
   showMoment(run, recording);
+  if (isSnapshot) return;
   const { model, status } = run.trace.getState();
   const moment = { ...model, now: status.now, epoch: recording.epoch, fresh: freshAt(1) };
   const subject = run.view.getState().selected ?? headlineOf(moment).subject;
