@@ -11,7 +11,9 @@ function replicas(name: string, nodes: readonly string[]): JsonObject[] {
   const template = { metadata: { labels }, spec: podSpec(spec) };
   return [
     workload('ReplicaSet', name, labels, { replicas: nodes.length, template }),
-    ...nodes.map((nodeName) => pod(`${name}-${nodeName}`, { labels, ...ownedBy('ReplicaSet', name) }, { ...spec, nodeName })),
+    ...nodes.map((nodeName) =>
+      pod(`${name}-${nodeName}`, { labels, ...ownedBy('ReplicaSet', name) }, { ...spec, nodeName }),
+    ),
   ];
 }
 

@@ -23,13 +23,11 @@ const HEADINGS: Readonly<Record<TrialStatus, string>> = {
 const MAX_LISTED = 5;
 
 export function trialsText(result: TrialsResult, options: TextOptions): string {
-  const parts = options.verbose
-    ? [{ title: 'Assumptions', items: assumptionsOf(result).map((text) => ({ subject: '', text })) }]
-    : [];
+  // Nothing else tells the command's user what the file lacks.
+  const notes = { title: 'Assumptions', items: assumptionsOf(result).map((text) => ({ subject: '', text })) };
+  const parts = result.obstacle ? [] : [notes, ...(options.verbose ? detailsOf(result) : []), ...sectionsOf(result)];
   return paragraphs([
-    ...[...parts, ...(options.verbose ? detailsOf(result) : []), ...sectionsOf(result)].map((part) =>
-      section(part, options),
-    ),
+    ...parts.map((part) => section(part, options)),
     [
       ...wrap(result.obstacle ?? '', options),
       ...wrap(

@@ -21,7 +21,12 @@ const UNFINISHED_DRAIN = { status: 'failed', severity: 5 } as const;
 
 const idOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }) => `${namespace}/${name}`;
 
-export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict, 'seconds'> {
+/** `barePods`: the Pods without a controller that are still on a drained node. */
+export function verdictOf(
+  aftermath: Aftermath,
+  now: Micros,
+  barePods: readonly string[],
+): Omit<TrialVerdict, 'seconds'> {
   // Most clusters have workloads that can't be judged, but they only matter to a fault that takes Pods from them.
   const affected = aftermath.workloads.filter(
     ({ verdict, ready, readyBefore }) => verdict !== 'kept' && (verdict !== 'not-judged' || ready < readyBefore),
@@ -31,6 +36,9 @@ export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict,
   const status = TRIAL_STATUSES.find((worst) => effects.some((effect) => effect.status === worst)) ?? 'passed';
   const names = (wanted: Verdict) => listed(affected.filter(({ verdict }) => verdict === wanted).map(idOf), 3);
   const pending = names('no-room');
+  const refusal =
+    barePods.length > 0 &&
+    `Without --force, kubectl won't delete Pods that have no controller: ${listed(barePods, 3)}.`;
   const budgets = drains.flatMap((drain) => drain.budgets);
   const details: Section[] = [
     { title: 'Blocking the drain', items: budgets.map((one) => ({ subject: idOf(one), text: budgetText(one) })) },
@@ -44,7 +52,7 @@ export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict,
     outcome:
       status === 'not-judged'
         ? `The simulation can't tell whether ${names('not-judged')} would recover.`
-        : sentences(aftermathHeadline(aftermath, now).says, pending && `Pending: ${pending}.`),
+        : sentences(aftermathHeadline(aftermath, now).says, refusal, pending && `Pending: ${pending}.`),
     details: details.filter(({ items }) => items.length > 0),
     severity: effects.reduce((sum, { severity }) => sum + severity, 0),
   };

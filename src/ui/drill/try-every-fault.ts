@@ -35,6 +35,7 @@ export function tryEveryFault(page: Page): void {
     useTrials.setState({ input }, true);
   }
   useTrials.setState({ watched: undefined });
+  run.view.getState().set({ dialog: undefined });
   useDrill.setState({ showsTrials: true });
   void continueTrials();
   // The results must not pass for those of the next cluster.

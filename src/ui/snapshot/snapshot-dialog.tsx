@@ -82,6 +82,8 @@ function Files(): ReactNode {
 }
 
 function SummaryDialog(): ReactNode {
+  const page = usePage();
+  const tryAll = async () => (await import('../drill/try-every-fault.ts')).tryEveryFault(page);
   const run = useRun();
   const [summary] = useState(() => {
     const { machines = [], snapshot } = parseTopology(run.options.topology);
@@ -107,6 +109,9 @@ function SummaryDialog(): ReactNode {
       <div className={app.row}>
         <button type="button" className={`${app.button} ${app.main}`} onClick={() => closeDialog(run)}>
           Show the cluster
+        </button>
+        <button type="button" className={app.button} onClick={() => void tryAll()}>
+          Try every node and zone
         </button>
       </div>
     </Modal>
