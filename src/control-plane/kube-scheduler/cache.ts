@@ -1,7 +1,7 @@
 import { labelSelector, includesLabels, matchesLabels, type Selector } from '../../api/selector.ts';
 import type { Node, Pod, ReplicaSet, Service } from '../../api/types.gen.ts';
 import { compareStrings } from '../../lib/order.ts';
-import { nodeInfo, withPods, type NodeInfo } from './node-info.ts';
+import { nodeInfo, withPods, withUpdatedPod, type NodeInfo } from './node-info.ts';
 import { uidOf } from './pods.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -84,9 +84,10 @@ export class SchedulerCache {
     if (before !== undefined && before !== name) this.removePod(pod);
     this.#placed.set(uid, name);
     const entry = this.#entry(name);
-    const known = entry.pods.has(uid);
+    const old = entry.pods.get(uid);
     entry.pods.set(uid, pod);
-    this.#touch(name, entry, entry.info !== undefined && !known ? withPods(entry.info, [pod]) : undefined);
+    const { info } = entry;
+    this.#touch(name, entry, info && (old === undefined ? withPods(info, [pod]) : withUpdatedPod(info, old, pod)));
   }
 
   #touch(name: string, entry: Entry, info?: NodeInfo): void {

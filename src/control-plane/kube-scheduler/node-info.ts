@@ -1,6 +1,7 @@
 import { heldSpec, nonZeroRequests, podRequests as requestsOf } from '../../api/pods.ts';
 import { amountMilliValue, amountValue, parseQuantity } from '../../api/quantity.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
+import { deepEqual } from '../../lib/json.ts';
 
 /** Amounts of resources: CPU in thousandths of a core, others in their own unit (bytes, counts). */
 export type Resources = Readonly<Record<string, number>>;
@@ -73,26 +74,11 @@ export function hostPorts(pod: Pod): readonly HostPort[] {
   return ports;
 }
 
+const NO_PODS = { pods: [], podsWithAffinity: [], requested: {}, nonZeroRequested: {}, usedPorts: new Map() };
+
 /** Calculates the node's totals. */
-export function nodeInfo(node: Node, pods: readonly Pod[]): NodeInfo {
-  const usedPorts = new Map<string, Set<string>>();
-  const requested: Record<string, number> = {};
-  const nonZeroRequested: Record<string, number> = {};
-  for (const pod of pods) {
-    for (const [name, amount] of Object.entries(podRequests(pod))) requested[name] = (requested[name] ?? 0) + amount;
-    for (const [name, amount] of Object.entries(podRequests(pod, true)))
-      nonZeroRequested[name] = (nonZeroRequested[name] ?? 0) + amount;
-    for (const { protocol, ip, port } of hostPorts(pod)) {
-      const key = `${protocol}/${port}`;
-      usedPorts.set(key, (usedPorts.get(key) ?? new Set()).add(ip));
-    }
-  }
-  const podsWithAffinity = pods.filter(
-    ({ spec: { affinity } }) => affinity?.podAffinity !== undefined || affinity?.podAntiAffinity !== undefined,
-  );
-  const sums = { requested, nonZeroRequested, usedPorts };
-  return { name: node.metadata.name, node, pods, podsWithAffinity, ...staticPart(node), ...sums };
-}
+export const nodeInfo = (node: Node, pods: readonly Pod[]): NodeInfo =>
+  withPods({ name: node.metadata.name, node, ...staticPart(node), ...NO_PODS }, pods);
 
 const staticCache = new WeakMap<Node, { allocatable: Resources; images: ReadonlyMap<string, number> }>();
 
@@ -107,6 +93,31 @@ function staticPart(node: Node): { allocatable: Resources; images: ReadonlyMap<s
   return part;
 }
 
+const hasAffinity = ({ spec: { affinity } }: Pod): boolean =>
+  affinity?.podAffinity !== undefined || affinity?.podAntiAffinity !== undefined;
+
 /** Adds pods to the node's totals. */
-export const withPods = (info: NodeInfo, pods: readonly Pod[]): NodeInfo =>
-  nodeInfo(info.node, [...info.pods, ...pods]);
+export function withPods(info: NodeInfo, added: readonly Pod[]): NodeInfo {
+  const usedPorts = new Map(info.usedPorts);
+  const requested = { ...info.requested };
+  const nonZeroRequested = { ...info.nonZeroRequested };
+  for (const pod of added) {
+    for (const [name, amount] of Object.entries(podRequests(pod))) requested[name] = (requested[name] ?? 0) + amount;
+    for (const [name, amount] of Object.entries(podRequests(pod, true)))
+      nonZeroRequested[name] = (nonZeroRequested[name] ?? 0) + amount;
+    for (const { protocol, ip, port } of hostPorts(pod)) {
+      const key = `${protocol}/${port}`;
+      usedPorts.set(key, new Set(usedPorts.get(key)).add(ip));
+    }
+  }
+  const podsWithAffinity = [...info.podsWithAffinity, ...added.filter(hasAffinity)];
+  return { ...info, pods: [...info.pods, ...added], podsWithAffinity, requested, nonZeroRequested, usedPorts };
+}
+
+/** Replaces a pod by its next version. Undefined: the totals may have changed. */
+export function withUpdatedPod(info: NodeInfo, old: Pod, pod: Pod): NodeInfo | undefined {
+  const usage = (version: Pod): unknown => [podRequests(version), podRequests(version, true), hostPorts(version)];
+  if (hasAffinity(old) !== hasAffinity(pod) || !deepEqual(usage(old), usage(pod))) return undefined;
+  const replaced = (pods: readonly Pod[]): Pod[] => pods.map((other) => (other === old ? pod : other));
+  return { ...info, pods: replaced(info.pods), podsWithAffinity: replaced(info.podsWithAffinity) };
+}
