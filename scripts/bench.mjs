@@ -33,6 +33,7 @@ const parts = {
   scheduled: { measure: kernel('scheduled') },
   deployment: { measure: kernel('deployment') },
   service: { measure: kernel('service') },
+  light: { measure: kernel('light') },
   'tenfold-pods': { measure: kernel('tenfold-pods') },
   'tenfold-workers': { measure: kernel('tenfold-workers') },
   nodes: { measure: kernel('nodes'), once: true },

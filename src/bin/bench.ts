@@ -24,7 +24,7 @@ import { areNodesReady, Cluster, DEFAULT_EPOCH } from '../cluster/cluster.ts';
 import { programs } from '../cluster/programs.ts';
 import { prove } from '../proof/prove.ts';
 import { provision } from '../cluster/provision.ts';
-import { defaultTopology, Endpoint, topologyJson } from '../cluster/topology.ts';
+import { defaultTopology, Endpoint, topologyJson, type Topology } from '../cluster/topology.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
 
 /** The control plane is certainly up at this virtual time. */
@@ -47,6 +47,7 @@ const parts: Readonly<Record<string, () => unknown>> = {
   scheduled: () => pods(SCHEDULED_NODES, SCHEDULED_PODS),
   deployment: () => deployment(500, 10, false),
   service: () => deployment(500, 10, true),
+  light: lightAndFull,
   'tenfold-pods': () => tenfold('Pods', [100, 10], [1_000, 10]),
   'tenfold-workers': () => tenfold('workers', [100, 10], [100, 100]),
   nodes: () => nodes(MANY_NODES, '≤ 12'),
@@ -115,8 +116,14 @@ async function bootAndIdle(): Promise<void> {
 }
 
 /** Rolls out nginx with kubectl, and returns the seconds that this took. */
-async function deployment(replicas: number, workers: number, hasService: boolean, print = report): Promise<number> {
-  const cluster = new Cluster({ topology: { workers } });
+async function deployment(
+  replicas: number,
+  workers: number,
+  hasService: boolean,
+  print = report,
+  more: Partial<Topology> = {},
+): Promise<number> {
+  const cluster = new Cluster({ topology: { workers, ...more } });
   const boot = await measured(() => cluster.boot());
   await cluster.runFor(5 * SECOND);
   if (hasService) await cluster.type('kubectl create service clusterip web --tcp=80:80');
@@ -126,7 +133,7 @@ async function deployment(replicas: number, workers: number, hasService: boolean
     const output = await cluster.type('kubectl rollout status deployment/web', 10 * MINUTE);
     if (!output.includes('successfully rolled out')) throw new Error(`${replicas} Pods were not Ready in time`);
   });
-  const name = `${replicas} Pods ${hasService ? 'behind a Service ' : ''}on ${workers} workers`;
+  const name = `${replicas} Pods ${hasService ? 'behind a Service ' : ''}on ${workers} ${more.nodes === 'light' ? 'light ' : ''}workers`;
   print(`${name}: boot`, boot.wall, 's');
   print(`${name}: Ready`, wall, 's');
   print(`${name}: CPU`, cpu, 's');
@@ -134,6 +141,13 @@ async function deployment(replicas: number, workers: number, hasService: boolean
   // Reading the cluster here also keeps it alive during the collection above.
   print(`${name}: virtual time`, cluster.now / SECOND, 's');
   return wall;
+}
+
+/** With one control plane machine. The light nodes go first, so they bear the cost of compiling it. */
+async function lightAndFull(): Promise<void> {
+  const light = await deployment(500, 10, false, report, { controlPlanes: 1, nodes: 'light' });
+  const full = await deployment(500, 10, false, () => undefined, { controlPlanes: 1 });
+  report('500 Pods until Ready, full : light workers', full / light, '×');
 }
 
 type Size = readonly [replicas: number, workers: number];

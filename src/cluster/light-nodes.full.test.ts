@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Node, Pod } from '../api/types.gen.ts';
 import { InvariantChecks } from '../observe/invariants/index.ts';
-import { MINUTE, SECOND } from '../sim/env.ts';
+import { MINUTE, SECOND, type JsonObject } from '../sim/env.ts';
+import { readSnapshot } from '../snapshot/read.ts';
 import { Cluster, isReady, podsOf, readyNodes } from './cluster.ts';
 import { parseTopology, type Topology } from './topology.ts';
 
@@ -59,6 +60,37 @@ it('is rejected without a ready-made cluster', () => {
   expect(() => parseTopology({ nodes: 'light', empty: true })).toThrow('Light nodes need a ready-made cluster');
   expect(() => parseTopology({ nodes: 'thin' })).toThrow('nodes must be full or light: got "thin"');
   expect(parseTopology({ nodes: 'full' })).toEqual(parseTopology({}));
+});
+
+it('leaves what was broken in a snapshot as it was, also after a power cut', async () => {
+  const allocatable = { cpu: '2', memory: '4Gi', pods: '10' };
+  const conditions = (status: string): object[] => [{ type: 'Ready', status }];
+  const node = (name: string, ready: string): object => ({
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name },
+    status: { allocatable, capacity: allocatable, conditions: conditions(ready) },
+  });
+  const running = (name: string, ready: string): object => ({
+    ...pod(name, { nodeName: 'up' }),
+    status: { phase: 'Running', conditions: conditions(ready) },
+  });
+  const items = [node('up', 'True'), node('down', 'Unknown'), running('good', 'True'), running('bad', 'False')];
+  const read = parseTopology(await readSnapshot({ list: JSON.stringify({ kind: 'List', items }) }));
+  // The reader cordons a Node that wasn't Ready, but a topology can also keep it down.
+  const objects = (read.snapshot?.objects ?? []).map((object) =>
+    JSON.stringify(object['metadata']).includes('"name":"down"') ? (node('down', 'Unknown') as JsonObject) : object,
+  );
+  const cluster = await booted({ ...read, snapshot: { objects, hasBudgets: true, notes: [] } });
+  const state = (): unknown => [readyNodes(cluster.view), podsOf(cluster.view, 'default').map(isReady)];
+  await cluster.runFor(15 * SECOND);
+  expect(state()).toEqual([['up'], [false, true]]);
+  expect(await cluster.type('kubectl get pod good -o yaml')).not.toContain('light://');
+  for (const fault of ['power-off up', 'power-off down', 'heal all']) {
+    cluster.fault(fault);
+    await cluster.runFor(5 * SECOND);
+  }
+  expect(state()).toEqual([['up'], [false, true]]);
 });
 
 describe('a light node', () => {

@@ -2,7 +2,17 @@
 import { isPodReady, isSidecar } from '../../api/pods.ts';
 import { Cloud } from '../../api/protocols/cloud.ts';
 import { kindOf } from '../../api/scheme.ts';
-import type { Container, ContainerStatus, CSINode, KubeObject, Lease, Node, Pod } from '../../api/types.gen.ts';
+import type {
+  Container,
+  ContainerStatus,
+  CSINode,
+  KubeObject,
+  Lease,
+  Node,
+  NodeSystemInfo,
+  Pod,
+} from '../../api/types.gen.ts';
+import { LIGHT_INFO } from '../../contracts/light-node.ts';
 import { PROTECTION_FINALIZERS } from '../../control-plane/kube-apiserver/admission/storage-object-in-use-protection.ts';
 import { fnv1a32 } from '../../lib/fnv.ts';
 import { groupBy } from '../../lib/group-by.ts';
@@ -70,7 +80,9 @@ function completeNode(node: Node, place: Place | undefined, since: string): Node
     lastTransitionTime: since,
   }));
   const spec = { ...node.spec, podCIDR, podCIDRs: [podCIDR] };
-  return { ...node, spec, status: { ...node.status, addresses, ...(conditions && { conditions }) } };
+  // A Node that is down has no kubelet to report that it is light.
+  const nodeInfo = LIGHT_INFO as NodeSystemInfo;
+  return { ...node, spec, status: { ...node.status, addresses, nodeInfo, ...(conditions && { conditions }) } };
 }
 
 /** `index`: the Pod's position among those of its Node. */
