@@ -15,7 +15,7 @@ export function lightHost(full: HostSpec, topology: Topology): HostSpec {
   const light: LightSettings = {
     networks: [podCidrOf(topology), ClusterDefaults.serviceCidr],
     ...(described && { labels: described.labels, taints: described.taints, allocatable: described.allocatable }),
-    ...(health && { unready: health.unready, pressures: health.pressures }),
+    ...(health && { unready: health.unready }),
   };
   const init = full.init.flatMap((service) => {
     if (service.program === 'kubelet') return health?.isDown ? [] : { ...service, args: { light } };
@@ -26,7 +26,6 @@ export function lightHost(full: HostSpec, topology: Topology): HostSpec {
 
 interface Health {
   readonly isDown: boolean;
-  readonly pressures: readonly string[];
   readonly unready: string[];
 }
 
@@ -40,9 +39,8 @@ function healthIn(snapshot: Snapshot): ReadonlyMap<string, Health> {
   const byNode = new Map<string, Health>();
   for (const { metadata, status } of ofKind('Node') as Node[]) {
     const conditions = status?.conditions ?? [];
-    const pressures = conditions.filter(({ type, status }) => type.endsWith('Pressure') && status === 'True');
     const isDown = conditions.length > 0 && !isConditionTrue(conditions, 'Ready');
-    byNode.set(metadata.name, { isDown, pressures: pressures.map(({ type }) => type), unready: [] });
+    byNode.set(metadata.name, { isDown, unready: [] });
   }
   for (const pod of ofKind('Pod') as Pod[])
     if (!isPodReady(pod)) byNode.get(pod.spec.nodeName ?? '')?.unready.push(pod.metadata.uid ?? '');

@@ -7,8 +7,6 @@ export type LightSettings = Partial<Pick<DescribedMachine, 'labels' | 'taints' |
   readonly networks: readonly string[];
   /** UIDs of the Pods that weren't Ready in a snapshot. The cause is unknown, so they stay as they are. */
   readonly unready?: readonly string[];
-  /** The pressure conditions that were true in a snapshot. */
-  readonly pressures?: readonly string[];
 };
 
 /** `kubectl get nodes -o wide` and `describe` show these fields of `nodeInfo`. */

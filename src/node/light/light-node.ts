@@ -6,7 +6,6 @@ import { uuidText } from '../../lib/uuid.ts';
 import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../sim/env.ts';
 import type { NodeAgent } from '../kubelet/context.ts';
 import { registerDriver } from '../kubelet/csi-node.ts';
-import type { Pressure } from '../kubelet/eviction/thresholds.ts';
 import { apiReason, isApiFailure } from '../kubelet/format.ts';
 import { initialNode, nodeStatus, type NodeFacts } from '../kubelet/node-status.ts';
 import { nodePatch, statusChanged } from '../kubelet/node-sync.ts';
@@ -91,7 +90,7 @@ export class LightNode {
       config,
       images: [],
       problems: this.#problems,
-      pressures: (this.#settings.pressures ?? []) as readonly Pressure[],
+      pressures: [],
       volumesInUse: volumes.length === 0 ? undefined : volumes,
       now: env.now(),
     };
