@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../cli/kubectl/object.ts';
 import { parseTopology } from '../cluster/topology.ts';
+import { OTHER_SCHEDULER } from '../contracts/snapshot.ts';
 import { must } from '../lib/assert.ts';
 import { emitYaml } from '../lib/yaml/index.ts';
 import { AWKWARD_CLUSTER, CANARY, listOf, node, object, ownedBy, pod, workload } from './dump.testing.ts';
@@ -174,4 +175,9 @@ describe('what is inferred', () => {
       "
     `);
   });
+});
+
+it("marks the Pods of another scheduler, because their workloads can't be judged", async () => {
+  const { find } = await read(listOf(NODE, pod('p', {}, { nodeName: 'a', schedulerName: 'volcano' })));
+  expect(at(find('Pod', 'p'), 'metadata', 'annotations')).toEqual({ [OTHER_SCHEDULER]: 'true' });
 });

@@ -8,26 +8,39 @@ import { aftermathOf } from '../../observe/aftermath/index.ts';
 import type { Aftermath } from '../../observe/aftermath/types.ts';
 import { storeObstacle } from '../../observe/diagnosis/obstacle.ts';
 import type { World } from '../../observe/model/world.ts';
-import { SECOND } from '../../sim/env.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Run } from '../session/run.ts';
 import { currentVeil } from '../stores/guide.ts';
 
 /** A large cluster takes a while to judge, so a running one is judged once in this time. */
 const PERIOD = 2 * SECOND;
 
-const judged = new WeakMap<World, { readonly stamp: string; readonly aftermath: Aftermath | undefined }>();
+/** Once it has settled, only a write to one of these or a fault can change the outcome. */
+const KINDS = [PREFIX.pods, PREFIX.nodes, PREFIX.poddisruptionbudgets, PREFIX.deployments, PREFIX.jobs];
+
+interface Judged {
+  readonly time: Micros;
+  readonly faults: string;
+  readonly writes: string;
+  readonly aftermath: Aftermath | undefined;
+}
+
+const judged = new WeakMap<World, Judged>();
 
 /** The aftermath at the displayed moment, unless a lesson or a mystery hides it. */
 export function shownAftermath({ trace, options }: Run): Aftermath | undefined {
   const { model, status } = trace.getState();
   const { world, history } = model;
   const time = status.running ? Math.floor(world.now / PERIOD) : world.now;
-  const stamp = `${time} ${world.faults.size} ${history.faults.items.length}`;
+  const faults = `${world.faults.size} ${history.faults.items.length}`;
+  const writes = [history.commands.items.at(-1)?.at, ...KINDS.map((kind) => world.changed.get(kind))].join();
   let known = judged.get(world);
-  if (known?.stamp !== stamp) {
+  const isCurrent = known?.time === time || (known?.aftermath?.settled === true && known.writes === writes);
+  if (known?.faults !== faults || !isCurrent) {
     const epoch = options.recording?.epoch ?? options.epoch;
     const snapshot = options.topology['snapshot'] as Snapshot | undefined;
-    judged.set(world, (known = { stamp, aftermath: aftermathOf({ world, history, epoch }, snapshot) }));
+    judged.set(world, (known = { time, faults, writes, aftermath: aftermathOf({ world, history, epoch }, snapshot) }));
   }
   const veil = currentVeil();
   return veil === undefined || (veil === 'future' && known.aftermath?.settled) ? known.aftermath : undefined;
