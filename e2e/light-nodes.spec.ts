@@ -7,7 +7,7 @@ test('light nodes show Ready Pods, and say that nothing runs in them', async ({ 
   await expect(page.locator('[data-target="machine:worker-1"]')).toContainText('light');
   await page.locator(RUNNING_PODS).click();
   await expect(page.getByRole('note')).toContainText('is a light node');
-  await page.getByRole('button', { name: 'Look inside' }).click();
+  await page.getByRole('button', { name: 'Look inside', exact: true }).click();
   await expect(page.locator('[data-cutaway]')).toContainText('is a light node');
   await choose(page, 'New cluster');
   await expect(page.getByRole('combobox', { name: 'Nodes' })).toHaveValue('light');

@@ -116,11 +116,17 @@ export function ResetDialog(): ReactNode {
               onChange={(event) => setWorkers(event.target.value)}
             />
           </label>
-          <label title={bare ? 'Bare machines always have a full kubelet.' : undefined}>
+          <label
+            title={
+              bare
+                ? 'Bare machines are always full.'
+                : 'Light workers report their Pods as Ready, but run nothing in them.'
+            }
+          >
             Nodes
             <select value={bare ? 'full' : nodes} disabled={bare} onChange={(event) => setNodes(event.target.value)}>
-              <option value="full">full: Pods run programs</option>
-              <option value="light">light: nothing runs in Pods</option>
+              <option value="full">full: with containers</option>
+              <option value="light">light: no containers</option>
             </select>
           </label>
           <label>
