@@ -23,9 +23,9 @@ export interface TrialsOptions {
   readonly earlier?: readonly TrialResult[] | undefined;
 }
 
-/** A thread's memory at the end of a zone outage. docs/design/snapshots.md has the measurements. */
+/** A thread's memory in a zone outage. docs/design/snapshots.md has the measurements. */
 const THREAD_BYTES = 200_000_000;
-const BYTES_PER_OBJECT = 100_000;
+const BYTES_PER_OBJECT = 150_000;
 
 const UNTRIED = withoutRun('untried', 'The drill stopped before it tried this fault.');
 const NO_BUDGETS = withoutRun(
