@@ -1,4 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
+import { FIRST_REVISION } from '../../api/protocols/etcd.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { Watched } from '../../explain/headline/watched.testing.ts';
 import { stepsOf } from '../../explain/why.ts';
@@ -47,6 +48,7 @@ describe('a cluster from a snapshot', () => {
     const others = written.map(({ key }) => key).filter((key) => !key.includes('/shop/pending'));
     expect(others).toEqual(['/registry/poddisruptionbudgets/shop/web']);
     expect(notices()).toEqual([]);
+    expect(cluster.view.changedAt('/registry/volumeattachments/')).toBe(FIRST_REVISION);
     expect(await cluster.type('kubectl get pod db-0 -n shop -o wide --no-headers')).toMatch(
       /1\/1 +Running +0 +24h +10\.244\.1\.\d/,
     );
