@@ -1,9 +1,9 @@
-import { isConditionTrue } from '../api/conditions.ts';
 import { isPodReady } from '../api/pods.ts';
 import { ClusterDefaults } from '../api/ports.ts';
-import type { Node, Pod } from '../api/types.gen.ts';
+import type { Pod } from '../api/types.gen.ts';
 import type { LightSettings } from '../contracts/light-node.ts';
 import type { Snapshot } from '../contracts/snapshot.ts';
+import { groupBy } from '../lib/group-by.ts';
 import type { HostSpec } from '../sim/host-spec.ts';
 import { podCidrOf, type Topology } from './topology.ts';
 
@@ -11,39 +11,28 @@ import { podCidrOf, type Topology } from './topology.ts';
 export function lightHost(full: HostSpec, topology: Topology): HostSpec {
   const { machines, snapshot } = topology;
   const described = machines?.find(({ name }) => name === full.name);
-  const health = snapshot && healthIn(snapshot).get(full.name);
   const light: LightSettings = {
     networks: [podCidrOf(topology), ClusterDefaults.serviceCidr],
     ...(described && { labels: described.labels, taints: described.taints, allocatable: described.allocatable }),
-    ...(health && { unready: health.unready }),
+    ...(snapshot && { unready: unreadyOn(full.name, snapshot) }),
   };
   const init = full.init.flatMap((service) => {
-    if (service.program === 'kubelet') return health?.isDown ? [] : { ...service, args: { light } };
+    if (service.program === 'kubelet') return { ...service, args: { light } };
     return service.program === 'sshd' ? service : [];
   });
   return { ...full, init };
 }
 
-interface Health {
-  readonly isDown: boolean;
-  readonly unready: string[];
-}
+const unreadyPods = new WeakMap<Snapshot, ReadonlyMap<string, readonly Pod[]>>();
 
-const healths = new WeakMap<Snapshot, ReadonlyMap<string, Health>>();
-
-/** What was wrong on each Node when the snapshot was taken. */
-function healthIn(snapshot: Snapshot): ReadonlyMap<string, Health> {
-  const known = healths.get(snapshot);
-  if (known !== undefined) return known;
-  const ofKind = (name: string): unknown[] => snapshot.objects.filter(({ kind }) => kind === name);
-  const byNode = new Map<string, Health>();
-  for (const { metadata, status } of ofKind('Node') as Node[]) {
-    const conditions = status?.conditions ?? [];
-    const isDown = conditions.length > 0 && !isConditionTrue(conditions, 'Ready');
-    byNode.set(metadata.name, { isDown, unready: [] });
+/** The UIDs of a Node's Pods that weren't Ready when the snapshot was taken. */
+function unreadyOn(node: string, snapshot: Snapshot): string[] {
+  let byNode = unreadyPods.get(snapshot);
+  if (byNode === undefined) {
+    const pods: readonly unknown[] = snapshot.objects.filter(({ kind }) => kind === 'Pod');
+    const unready = (pods as Pod[]).filter((pod) => !isPodReady(pod));
+    byNode = groupBy(unready, ({ spec }) => spec.nodeName ?? '');
+    unreadyPods.set(snapshot, byNode);
   }
-  for (const pod of ofKind('Pod') as Pod[])
-    if (!isPodReady(pod)) byNode.get(pod.spec.nodeName ?? '')?.unready.push(pod.metadata.uid ?? '');
-  healths.set(snapshot, byNode);
-  return byNode;
+  return (byNode.get(node) ?? []).map(({ metadata }) => metadata.uid ?? '');
 }

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Node, Pod } from '../api/types.gen.ts';
 import { InvariantChecks } from '../observe/invariants/index.ts';
-import { MINUTE, SECOND, type JsonObject } from '../sim/env.ts';
+import { MINUTE, SECOND } from '../sim/env.ts';
 import { readSnapshot } from '../snapshot/read.ts';
 import { Cluster, isReady, podsOf, readyNodes } from './cluster.ts';
 import { parseTopology, type Topology } from './topology.ts';
@@ -75,18 +75,13 @@ it('leaves what was broken in a snapshot as it was, also after a power cut', asy
     ...pod(name, { nodeName: 'up' }),
     status: { phase: 'Running', conditions: conditions(ready) },
   });
-  const items = [node('up', 'True'), node('down', 'Unknown'), running('good', 'True'), running('bad', 'False')];
-  const read = parseTopology(await readSnapshot({ list: JSON.stringify({ kind: 'List', items }) }));
-  // The reader cordons a Node that wasn't Ready, but a topology can also keep it down.
-  const objects = (read.snapshot?.objects ?? []).map((object) =>
-    JSON.stringify(object['metadata']).includes('"name":"down"') ? (node('down', 'Unknown') as JsonObject) : object,
-  );
-  const cluster = await booted({ ...read, snapshot: { objects, hasBudgets: true, notes: [] } });
+  const items = [node('up', 'True'), running('good', 'True'), running('bad', 'False')];
+  const cluster = await booted(parseTopology(await readSnapshot({ list: JSON.stringify({ kind: 'List', items }) })));
   const state = (): unknown => [readyNodes(cluster.view), podsOf(cluster.view, 'default').map(isReady)];
   await cluster.runFor(15 * SECOND);
   expect(state()).toEqual([['up'], [false, true]]);
   expect(await cluster.type('kubectl get pod good -o yaml')).not.toContain('light://');
-  for (const fault of ['power-off up', 'power-off down', 'heal all']) {
+  for (const fault of ['power-off up', 'heal all']) {
     cluster.fault(fault);
     await cluster.runFor(5 * SECOND);
   }
