@@ -287,6 +287,15 @@ async function drill(studio) {
   await studio.picture('drill');
 }
 
+async function snapshot(studio) {
+  await studio.open('example=production');
+  await studio.type('fault zone-outage eu-west-1b');
+  await studio.pass(440);
+  await studio.page.getByText('Down, then recovered').waitFor();
+  await studio.page.mouse.move(0, 0);
+  await studio.picture('snapshot');
+}
+
 async function inside(studio) {
   await studio.open('example=opening');
   await studio.press('Close the browser');
@@ -394,6 +403,7 @@ export const SCENES = {
       canary,
       calls,
       drill,
+      snapshot,
       inside,
       helm,
       experiment,

@@ -75,7 +75,7 @@ export const SECTIONS: readonly HelpSection[] = [
       manualPage,
     ),
   },
-  { heading: 'Testing your manifests', pages: ['drills', 'images', 'real-clients'].map(manualPage) },
+  { heading: 'Testing your manifests', pages: ['drills', 'snapshots', 'images', 'real-clients'].map(manualPage) },
   { heading: 'Reference', pages: [...REFERENCE.map(manualPage), CHANGELOG] },
 ];
 

@@ -142,6 +142,7 @@ function parameters(): string {
     ['`etcd`', '`stacked`, or `external` for dedicated machines', code(etcd)],
     ['`etcdMembers`', `${limits.etcdMembers.join(', ')}, for external etcd`, `${etcdMembers}`],
     ['`zones`', limits.zones.join(', '), `${zones}`],
+    ['`nodes`', '`light`: [nodes that run no containers](snapshots.md#light-nodes)', '`full`'],
     ['`cloud`', '`false`: Services get no load balancers', '`true`'],
     ['`bare`', '`true`: [machines without a cluster](kubeadm.md#create-a-cluster-with-kubeadm)', '`false`'],
     ['`empty`', '`true`: [only a laptop](local-clusters.md)', '`false`'],
