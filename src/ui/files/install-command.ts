@@ -1,4 +1,3 @@
-import { HelmError } from '../../cli/helm/errors.ts';
 import { shellWord } from '../../lib/shell-word.ts';
 import type { Files } from '../session/laptop-files.ts';
 
@@ -20,7 +19,11 @@ export async function installCommand(files: Files): Promise<string | undefined> 
 
 /** Empty if the archive holds something other than a chart. */
 async function archivedMetadata(archive: string): Promise<string> {
-  const { unpackChart } = await import('../../cli/helm/chart/archive.ts');
+  // The build puts both into one file with Helm's chart engine, which a first visit must not download.
+  const [{ unpackChart }, { HelmError }] = await Promise.all([
+    import('../../cli/helm/chart/archive.ts'),
+    import('../../cli/helm/errors.ts'),
+  ]);
   try {
     return unpackChart(archive).get('Chart.yaml') ?? '';
   } catch (error) {
