@@ -55,7 +55,7 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await page.keyboard.press('Escape');
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/opening.png` });
   await page.getByRole('button', { name: 'Examples', exact: true }).click();
-  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(17);
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(18);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await choose(page, 'Empty cluster');
