@@ -263,6 +263,22 @@ describe('a cluster with one node in each of three zones', () => {
   });
 });
 
+test('knows that a controller manager without leader election works @sweep', async () => {
+  const run = new DrillRun({ controlPlanes: 1, workers: 2 }, 1);
+  await run.boot();
+  await run.must(
+    'ssh cp-1 "sudo sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml"',
+  );
+  await run.runFor(MINUTE);
+  await run.must('kubectl cordon worker-2');
+  await apply(run, [workload('Deployment', 'web', 1)]);
+  await run.must('kubectl uncordon worker-2');
+  run.fault('power-off worker-1');
+  expect(rowsOf(await settle(run))).toEqual({
+    web: 'recovered | no Ready Pod for M:SS | Its only replica ran on worker-1.',
+  });
+}, 60_000);
+
 test('waits for the eviction rate limit, and knows when a zone is too broken for evictions @sweep', async () => {
   const run = await start(['a', 'a', 'a', 'a', 'b']);
   await run.must('kubectl cordon n4 n5');

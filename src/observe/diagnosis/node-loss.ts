@@ -4,7 +4,7 @@ import { controllerOf, hasEnded } from '../notices/pods.ts';
 import { DurationError, parseDuration } from '../../lib/duration.ts';
 import { secondsOf } from '../../lib/json-int64.ts';
 import { SECOND, type Micros } from '../../sim/env.ts';
-import { activeHost, leaseHolder, processOf } from '../model/leaders.ts';
+import { activeHost, leaseHolder, processOf, skipsElection } from '../model/leaders.ts';
 import { PREFIX, readAs } from '../store/stored.ts';
 import { podsInApiOn } from '../model/pods.ts';
 import type { World } from '../model/world.ts';
@@ -138,9 +138,11 @@ const MAX_TAKEOVER = 30 * SECOND;
 export function notReadyAt(run: WorldWithEpoch, node: string): Micros | undefined {
   const { world } = run;
   const reach = reachOf(world);
-  if (!reach.quorum.holds || ![...world.machines.keys()].some((host) => reach.serves(host, MANAGER))) return undefined;
+  const hosts = [...world.machines.keys()].filter((host) => reach.serves(host, MANAGER));
+  if (!reach.quorum.holds || hosts.length === 0) return undefined;
+  const needsLease = !hosts.some((host) => skipsElection(world, host, MANAGER));
   // The managers run, but none of them gets the lease.
-  if (world.now - (world.objects.get(MANAGER_LEASE)?.at ?? 0) > MAX_TAKEOVER) return undefined;
+  if (needsLease && world.now - (world.objects.get(MANAGER_LEASE)?.at ?? 0) > MAX_TAKEOVER) return undefined;
   return Math.max(renewedAt(world, node), managerStart(run)) + gracePeriodOf(world) + MONITOR_PERIOD;
 }
 
