@@ -79,13 +79,19 @@ export function columnsOf(sources: ColumnSources, shown: readonly AppPod[]): Col
 
 /** The lengths of a name that a narrow column shows whole, and of the ending that stands for a longer one. */
 const NARROW_NAME = { whole: 8, ending: 5 };
+/** In em. In a narrower column, the ending takes two lines. */
+const ENDING_WIDTH = 3.3;
 
 /** `w3` for `worker-3`, and `1-17` for `ip-10-0-1-17.ec2.internal`, because the names of a cloud's nodes differ at their end. */
-export function narrowName({ title, shortTitle = title }: Pick<Column, 'title' | 'shortTitle'>): string {
+export function narrowName(
+  { title, shortTitle = title }: Pick<Column, 'title' | 'shortTitle'>,
+  width = Infinity,
+): string {
   const [name = ''] = shortTitle.replace('worker-', 'w').replace(' more', '+').split('.');
   if (name.length <= NARROW_NAME.whole) return name;
   const dash = name.indexOf('-', name.length - NARROW_NAME.ending - 1);
-  return dash < 0 ? name.slice(-NARROW_NAME.ending) : name.slice(dash + 1);
+  const ending = dash < 0 ? name.slice(-NARROW_NAME.ending) : name.slice(dash + 1);
+  return width < ENDING_WIDTH ? ending.replace(/^(.*-|...(?=.))/, '$1\n') : ending;
 }
 
 /** Machines whose pods cannot answer. */

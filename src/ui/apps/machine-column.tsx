@@ -32,7 +32,7 @@ export const MachineColumn = memo(function MachineColumn({ column, place, width,
   const choose = useChoose(id === '' ? objectAt(WAITING_PODS) : machine);
   const isNarrow = width < NARROW && id !== '';
   const fitting = title.length > width * LETTERS_PER_EM ? shortTitle : title;
-  const name = isNarrow ? narrowName(column) : fitting;
+  const name = isNarrow ? narrowName(column, width) : fitting;
   const all = [title, state, ...remarks].filter((text) => text !== '').join(', ');
   return (
     <button

@@ -67,3 +67,9 @@ it.each([
   ['gke-prod-pool-1a2b3c4d-x9zq', 'x9zq'],
   ['aks-pool-12345678-vmss00000a', '0000a'],
 ])('shortens %s to %s in a narrow column', (title, short) => expect(narrowName({ title })).toBe(short));
+
+it.each([
+  ['worker-12', 'w12'],
+  ['ip-10-0-1-110', '1-\n110'],
+  ['aks-pool-12345678-vmss00000a', '000\n0a'],
+])('fits %s into the narrowest column', (title, short) => expect(narrowName({ title }, 2.6)).toBe(short));
