@@ -15,7 +15,7 @@ const tryFault = (failure: TrialFailure, target: string) =>
 it.each([
   ['drain', 'spare', 'passed', 'No workload went down.'],
   ['drain', 'guarded', 'failed', 'PodDisruptionBudget shop/ledger blocks the drain'],
-  ['drain', 'bare', 'failed', 'shop/debug'],
+  ['drain', 'bare', 'failed', "kubectl won't drain bare without --force, because shop/debug has no controller."],
   ['drain', 'operated', 'not-judged', 'whether shop/kafka would recover'],
   ['machine', 'single', 'warning', 'solo was down for a while'],
   ['zone', 'east-1', 'failed', 'debug is down'],

@@ -1,12 +1,8 @@
 // Runs one snapshot with one fault, until the cluster has settled.
-import { isPodActive } from '../../api/pods.ts';
-import type { Pod } from '../../api/types.gen.ts';
 import { parseTopology } from '../../cluster/topology.ts';
 import { drainCommand } from '../../contracts/drain-command.ts';
 import { aftermathOf } from '../../observe/aftermath/index.ts';
 import type { Aftermath } from '../../observe/aftermath/types.ts';
-import { controllerOf } from '../../observe/notices/pods.ts';
-import { PREFIX } from '../../observe/store/stored.ts';
 import { MINUTE, SECOND, type JsonObject } from '../../sim/env.ts';
 import { DrillRun } from '../drill-run.ts';
 import { withoutRun, type TrialJob, type TrialVerdict } from './result.ts';
@@ -33,7 +29,7 @@ export async function runTrial({ topology, seed, ...trial }: TrialJob): Promise<
   return {
     ...(aftermath === undefined
       ? withoutRun('not-judged', `The cluster was still changing after ${MAX_MINUTES} simulated minutes.`)
-      : verdictOf(aftermath, run.now, trial.failure === 'drain' ? barePodsOn(run, trial.target) : [])),
+      : verdictOf(aftermath, run.now)),
     seconds: Math.round((run.now - failedAt) / SECOND),
     run: { ...recording, title: trialName(trial), view: { failedAt } },
   };
@@ -52,9 +48,3 @@ async function settle(run: DrillRun): Promise<Aftermath | undefined> {
   }
   return undefined;
 }
-
-const barePodsOn = ({ view }: DrillRun, node: string): string[] =>
-  view
-    .list<Pod>(PREFIX.pods)
-    .filter((pod) => pod.spec.nodeName === node && isPodActive(pod) && controllerOf(pod) === undefined)
-    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);

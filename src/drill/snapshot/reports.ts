@@ -24,8 +24,15 @@ const MAX_LISTED = 5;
 
 export function trialsText(result: TrialsResult, options: TextOptions): string {
   // Nothing else tells the command's user what the file lacks.
-  const notes = { title: 'Assumptions', items: assumptionsOf(result).map((text) => ({ subject: '', text })) };
-  const parts = result.obstacle ? [] : [notes, ...(options.verbose ? detailsOf(result) : []), ...sectionsOf(result)];
+  const assumptions = assumptionsOf(result).filter((text) => text !== AFTERMATH_SCOPE);
+  const notes = { title: 'Assumptions', items: assumptions.map((text) => ({ subject: '', text })) };
+  const sections = sectionsOf(result, (subject, [text, ...reasons]) => [
+    { subject, text },
+    ...reasons.map((reason) => ({ subject: '', text: `- ${reason}` })),
+  ]);
+  // The title already counts these.
+  const isCounted = ['failed', 'passed'].some((one) => result.trials.every(({ status }) => status === one));
+  const parts = result.obstacle ? [] : [notes, ...(options.verbose ? detailsOf(result) : []), ...sections];
   return paragraphs([
     ...parts.map((part) => section(part, options)),
     [
@@ -36,17 +43,18 @@ export function trialsText(result: TrialsResult, options: TextOptions): string {
         '',
         MARKS[trialsStatus(result, options.strict)].style,
       ),
-      ...wrap(trialsSummary(result), options),
+      ...wrap(isCounted ? '' : trialsSummary(result), options),
       ...wrap(AFTERMATH_SCOPE, options, '', 'dim'),
     ],
   ]);
 }
 
 export function trialsMarkdown(result: TrialsResult, strict = false): string {
+  const sections = sectionsOf(result, (subject, lines) => [{ subject, text: lines.join(' ') }]);
   return documentOf([
     `# ${escaped(trialsTitle(result, strict))}`,
     escaped(`${result.obstacle ?? trialsSummary(result)} ${AFTERMATH_SCOPE}`),
-    ...sectionsOf(result).map((part) => markdownSection('##', part)),
+    ...sections.map((part) => markdownSection('##', part)),
     '<details><summary>Rules and assumptions</summary>',
     bullets(assumptionsOf(result).map(escaped)),
     '</details>',
@@ -68,15 +76,14 @@ export function assumptionsOf({ topology }: TrialsResult): string[] {
   return [AFTERMATH_SCOPE, TRIALS_RULE, ...notes.map(({ text }) => text)];
 }
 
-/** Faults with the same outcome share an item. */
-function sectionsOf({ trials }: TrialsResult): Section[] {
+/** Faults with the same outcome share their items. */
+function sectionsOf({ trials }: TrialsResult, itemsOf: (subject: string, lines: Lines) => Item[]): Section[] {
   const troubled = worstFirst(trials).filter(({ status }) => status !== 'passed');
   return groups(troubled, ({ status }) => status).map((all) => ({
     title: HEADINGS[all[0].status],
-    items: groups(all, explained).map((same) => ({
-      subject: listed(same.map(trialName), MAX_LISTED),
-      text: explained(same[0]),
-    })),
+    items: groups(all, (trial) => explained(trial).join()).flatMap((same) =>
+      itemsOf(listed(same.map(trialName), MAX_LISTED), explained(same[0])),
+    ),
   }));
 }
 
@@ -85,14 +92,20 @@ function detailsOf({ trials }: TrialsResult): Section[] {
     items.map(({ subject, text }) => ({ subject: `${title}: ${subject}`, text }));
   return worstFirst(trials).map((trial) => ({
     title: trialName(trial),
-    items: [{ subject: HEADINGS[trial.status], text: trial.outcome }, ...trial.details.flatMap(itemsOf)],
+    items: [
+      { subject: HEADINGS[trial.status], text: trial.headline ?? trial.outcome },
+      ...trial.details.flatMap(itemsOf),
+    ],
   }));
 }
 
+type Lines = readonly [outcome: string, ...reasons: string[]];
+
 /** The outcome with the reasons of its worst workloads. */
-function explained({ outcome, details }: TrialResult): string {
-  const reasons = details.flatMap(({ items }) => items).slice(0, MAX_LISTED);
-  return [outcome, ...reasons.map(({ subject, text }) => `${subject}: ${text}`)].join(' ');
+function explained({ outcome, headline = outcome, details }: TrialResult): Lines {
+  const reasons = details.flatMap(({ items }) => items).map(({ subject, text }) => `${subject}: ${text}`);
+  const hidden = reasons.length - MAX_LISTED;
+  return [headline, ...reasons.slice(0, MAX_LISTED), ...(hidden > 0 ? [`And ${hidden} more.`] : [])];
 }
 
 function checksOf({ name, trials, obstacle }: TrialsResult, warning: Check['status']): Check[] {
@@ -111,7 +124,7 @@ function checksOf({ name, trials, obstacle }: TrialsResult, warning: Check['stat
     name: trial.failure,
     subject: trial.target,
     status: statuses[trial.status],
-    text: `${explained(trial)} ${AFTERMATH_SCOPE}`,
+    text: `${explained(trial).join(' ')} ${AFTERMATH_SCOPE}`,
     location,
     seconds: trial.seconds,
   }));

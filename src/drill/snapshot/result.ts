@@ -41,6 +41,8 @@ export interface TrialVerdict {
   readonly status: TrialStatus;
   /** "shop/postgres stays down." */
   readonly outcome: string;
+  /** The outcome without the names of Pending workloads, for where `details` follow it. */
+  readonly headline?: string;
   /** The workloads by verdict, without those that kept a Ready Pod. */
   readonly details: readonly Section[];
   /** Orders the results that have the same status. */

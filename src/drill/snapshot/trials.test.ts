@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { productionList } from '../../snapshot/example/production.ts';
 import { readSnapshot } from '../../snapshot/read.ts';
 import { DUMP_WITHOUT_BUDGETS, SMALL_DUMP } from './cluster.testing.ts';
+import { trialsText } from './reports.ts';
 import { trialsStatus, withoutRun, type TrialJob, type TrialVerdict } from './result.ts';
 import { runTrials } from './trials.ts';
 import { trialName, trialsTitle } from './words.ts';
@@ -57,4 +58,28 @@ it.each([
   const run = vi.fn(() => new Promise<TrialVerdict>(() => {}));
   void runTrials(await inputOf(SMALL_DUMP), run, { threads: 4, bytes });
   expect(run).toHaveBeenCalledTimes(expected);
+});
+
+it('gives each workload a line in the terminal, and says everything once', () => {
+  const items = ['shop/cart', 'shop/web'].map((subject) => ({ subject, text: '1 of 2 Pods Pending.' }));
+  const headline = '2 Pods fit nowhere.';
+  const verdict = {
+    ...PASSED,
+    headline,
+    outcome: `${headline} Pending: shop/cart and shop/web.`,
+    details: [{ title: 'No room elsewhere', items }],
+  };
+  const trials = [{ ...verdict, status: 'failed', failure: 'zone', target: 'a' }] as const;
+  const options = { columns: 200, colour: false, isTerminal: true, verbose: false, strict: false };
+  expect(trialsText({ name: 'dump.json', topology: {}, trials }, options).split('\n').slice(3)).toEqual([
+    'Failed:',
+    '  Zone outage a',
+    '    2 Pods fit nowhere.',
+    '    - shop/cart: 1 of 2 Pods Pending.',
+    '    - shop/web: 1 of 2 Pods Pending.',
+    '',
+    'The cluster fails 1 of 1 fault.',
+    'A simulation of scheduling, not of your programs.',
+    '',
+  ]);
 });

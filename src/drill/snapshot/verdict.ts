@@ -21,12 +21,7 @@ const UNFINISHED_DRAIN = { status: 'failed', severity: 5 } as const;
 
 const idOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }) => `${namespace}/${name}`;
 
-/** `barePods`: the Pods without a controller that are still on a drained node. */
-export function verdictOf(
-  aftermath: Aftermath,
-  now: Micros,
-  barePods: readonly string[],
-): Omit<TrialVerdict, 'seconds'> {
+export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict, 'seconds'> {
   // Most clusters have workloads that can't be judged, but they only matter to a fault that takes Pods from them.
   const affected = aftermath.workloads.filter(
     ({ verdict, ready, readyBefore }) => verdict !== 'kept' && (verdict !== 'not-judged' || ready < readyBefore),
@@ -36,9 +31,10 @@ export function verdictOf(
   const status = TRIAL_STATUSES.find((worst) => effects.some((effect) => effect.status === worst)) ?? 'passed';
   const names = (wanted: Verdict) => listed(affected.filter(({ verdict }) => verdict === wanted).map(idOf), 3);
   const pending = names('no-room');
-  const refusal =
-    barePods.length > 0 &&
-    `Without --force, kubectl won't delete Pods that have no controller: ${listed(barePods, 3)}.`;
+  const headline =
+    status === 'not-judged'
+      ? `The simulation can't tell whether ${names('not-judged')} would recover.`
+      : aftermathHeadline(aftermath, now).says;
   const budgets = drains.flatMap((drain) => drain.budgets);
   const details: Section[] = [
     { title: 'Blocking the drain', items: budgets.map((one) => ({ subject: idOf(one), text: budgetText(one) })) },
@@ -49,10 +45,8 @@ export function verdictOf(
   ];
   return {
     status,
-    outcome:
-      status === 'not-judged'
-        ? `The simulation can't tell whether ${names('not-judged')} would recover.`
-        : sentences(aftermathHeadline(aftermath, now).says, refusal, pending && `Pending: ${pending}.`),
+    outcome: sentences(headline, pending && `Pending: ${pending}.`),
+    headline,
     details: details.filter(({ items }) => items.length > 0),
     severity: effects.reduce((sum, { severity }) => sum + severity, 0),
   };

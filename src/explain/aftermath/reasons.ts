@@ -107,7 +107,7 @@ function requestText({ name, request }: NonNullable<Misfit['resource']>): string
   return name.endsWith('/gpu') ? counted(request, 'GPU') : `${request} ${name}`;
 }
 
-export function drainText({ node, state, left, budgets }: DrainOutcome): string {
+export function drainText({ node, state, left, budgets, barePods }: DrainOutcome): string {
   switch (state) {
     case 'drained':
       return `${node} is drained.`;
@@ -118,6 +118,8 @@ export function drainText({ node, state, left, budgets }: DrainOutcome): string 
       return `${budgets.length === 1 ? `PodDisruptionBudget ${names} blocks` : `PodDisruptionBudgets ${names} block`} the drain of ${node}.`;
     }
     case 'stopped':
+      if (barePods.length > 0)
+        return `kubectl won't drain ${node} without --force, because ${listed(barePods, 3)} ${barePods.length === 1 ? 'has' : 'have'} no controller.`;
       return `The drain of ${node} ended with ${counted(left, 'Pod')} still on the node.`;
     case 'not-judged':
       return `The drain of ${node} gets no verdict, because the snapshot doesn't include PodDisruptionBudgets.`;

@@ -20,7 +20,10 @@ export function drainOf(scene: Scene, lives: readonly PodLife[], { nodes: [node 
     .map(({ pod }) => pod)
     .filter((pod) => !['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? ''));
   const staying = pods.filter(isPodActive);
-  const outcome = { node, left: pods.length, budgets: [] };
+  const barePods = staying
+    .filter((pod) => controllerOf(pod) === undefined)
+    .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
+  const outcome = { node, left: pods.length, budgets: [], barePods };
   if (pods.length === 0) return { ...outcome, state: 'drained' };
   const rejections = between(history.refusals, at, world.now).filter(({ isUser }) => isUser);
   const blocking = rejections.length === 0 ? [] : staying.flatMap((pod) => budgetsAgainst(scene, pod));

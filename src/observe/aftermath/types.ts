@@ -129,6 +129,8 @@ export interface DrainOutcome {
   /** The number of Pods that it hasn't evicted. */
   readonly left: number;
   readonly budgets: readonly BlockingBudget[];
+  /** The Pods without a controller that are still there, as `namespace/name`. kubectl only deletes them with `--force`. */
+  readonly barePods: readonly string[];
 }
 
 export interface BlockingBudget {
