@@ -74,8 +74,9 @@ for (const example of [OPENING, ...EXAMPLES]) {
       faults.push(...(await check(page, `${name}, step ${i + 1}`)));
     }
     const hasLostMachine = (await page.locator('[data-look=off]').count()) > 0;
-    if (!hasLostMachine) await inject(page, 'power-off worker-2');
-    await inject(page, 'latency 1500ms worker-1 for 10m');
+    const [slow, lost] = name === 'production' ? ['ip-10-0-1-17', 'ip-10-0-2-17'] : ['worker-1', 'worker-2'];
+    if (!hasLostMachine) await inject(page, `power-off ${lost}`);
+    await inject(page, `latency 1500ms ${slow} for 10m`);
     await passTime(page, 15);
     faults.push(...(await checkEveryView(page, example, 'broken')));
     // By now the cluster has noticed, and the Pods show it.

@@ -27,6 +27,8 @@ import { orderOf } from './order.ts';
 import { pictureOf, shapeOf, type Picture } from './picture.ts';
 import { arrowText, stateOf } from './words.ts';
 
+const NO_PROGRAMS = 'Light nodes run no programs, so their Pods make no calls.';
+
 /** Who calls whom, from the visitors on the left to the databases on the right. */
 export function CallsView({ tools }: { readonly tools?: ReactNode }): ReactNode {
   const pane = useRef<HTMLElement>(null);
@@ -35,15 +37,18 @@ export function CallsView({ tools }: { readonly tools?: ReactNode }): ReactNode 
   const apps = useApps();
   const picture = usePicture(apps);
   const size = usePaneSize(scroller);
+  const isLight = run.options.topology['nodes'] === 'light';
+  const emptyText = isLight ? NO_PROGRAMS : 'No applications are running yet.';
+  const isEmpty = isLight || picture.cards.length === 0;
   useAimKeys(pane);
   useEdgeScroll(scroller);
   return (
     <main ref={pane} className={css.calls} aria-label="calls" onPointerDown={(event) => startPodDrag(run, event)}>
       <div ref={scroller} className={css.scroller} tabIndex={-1}>
-        {picture.cards.length === 0 && <p className={css.empty}>No applications are running yet.</p>}
-        {size !== undefined && picture.cards.length > 0 && <Graph picture={picture} size={size} />}
+        {isEmpty && <p className={css.empty}>{emptyText}</p>}
+        {size !== undefined && !isEmpty && <Graph picture={picture} size={size} />}
       </div>
-      <CallList picture={picture} />
+      {!isEmpty && <CallList picture={picture} />}
       <MachineRow apps={apps}>{tools}</MachineRow>
       <Consequence pane={pane} />
     </main>
