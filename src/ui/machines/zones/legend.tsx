@@ -57,12 +57,10 @@ interface Props {
   readonly choose: (choices: Choices) => void;
 }
 
-export function Legend({
-  groups: { grouping, palette },
-  choices,
-  choose,
-}: Omit<Props, 'pods' | 'machines'>): ReactNode {
+export function Legend({ groups: { grouping, palette }, pods, choices, choose }: Omit<Props, 'machines'>): ReactNode {
   const { query: _query, picked, ...kept } = choices;
+  const hasOthers = pods.some((pod) => !palette.has(groupOf(pod, grouping)));
+  const entries = hasOthers ? [...palette, [OTHER, NO_COLOUR] as const] : [...palette];
   return (
     <div className={css.legend} role="group" aria-label="legend">
       <select
@@ -73,7 +71,7 @@ export function Legend({
         <option value="namespace">By namespace</option>
         <option value="workload">By workload</option>
       </select>
-      {[...palette, [OTHER, NO_COLOUR] as const].map(([group, colour]) => (
+      {entries.map(([group, colour]) => (
         <button
           key={group}
           type="button"

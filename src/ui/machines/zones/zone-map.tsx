@@ -59,7 +59,7 @@ export function ZoneMap({ size, tools }: { readonly size: Size; readonly tools: 
   return (
     <div className={css.picture}>
       <div className={css.top}>
-        <Legend {...{ groups, choices, choose }} />
+        <Legend {...{ groups, pods, choices, choose }} />
         <Search {...{ groups, pods, machines, choices, choose }} />
         {zoom.button && (
           <button type="button" className={map.reset} onClick={zoom.button.act}>
