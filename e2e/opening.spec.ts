@@ -7,7 +7,7 @@ import { pauseRun, recordingOf } from './session.ts';
 import { visibleWords } from './visible-words.ts';
 
 const PICTURES = process.env['PICTURES'];
-/** What a first visit may download until the shop is serving: the measured figures plus 10%. */
+/** What a first visit may download until the shop is serving: the measured figures plus at most 10%. */
 const MAX_REQUESTS = 180;
 const MAX_GZIP_BYTES = 1_755_000;
 
