@@ -80,7 +80,7 @@ function completeNode(node: Node, place: Place | undefined, since: string): Node
     lastTransitionTime: since,
   }));
   const spec = { ...node.spec, podCIDR, podCIDRs: [podCIDR] };
-  // A Node that is down has no kubelet to report that it is light.
+  // The Node must say that it is light before its kubelet's first report.
   const nodeInfo = LIGHT_INFO as NodeSystemInfo;
   return { ...node, spec, status: { ...node.status, addresses, nodeInfo, ...(conditions && { conditions }) } };
 }
