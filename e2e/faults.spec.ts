@@ -33,10 +33,10 @@ test('three common faults come first; the page remembers that all were opened', 
   const items = page.locator('[data-fault]');
   await expect(items).toHaveText(['Power off', 'Cut network', 'Kill process']);
   await choose(page, 'Keep all faults in the toolbar', 'More faults');
-  await expect(items).toHaveCount(21);
+  await expect(items).toHaveCount(22);
   await page.goto('about:blank');
   cluster = await openCluster(page, SMALL);
-  await expect(items).toHaveCount(21);
+  await expect(items).toHaveCount(22);
   const labels = await items.locator('span').allInnerTexts();
   expect(new Set(labels).size).toBe(labels.length);
   for (const label of await items.locator('span').all())
