@@ -216,7 +216,7 @@ export function nodeCount({ workers, controlPlanes, controlPlaneNodes, empty }: 
   return workers + (controlPlaneNodes ? controlPlanes : 0);
 }
 
-/** Whether every node is Ready, except those that weren't in the snapshot. */
+/** Whether every node is Ready, or for a snapshot, whether all its machines have started. */
 export function areNodesReady(view: GodView, topology: Topology): boolean {
   if (topology.snapshot) return hasSnapshotStarted(view, topology.machines ?? []);
   return view.isEvery(NODES, nodeCount(topology), isReadyNode);

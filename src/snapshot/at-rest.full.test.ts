@@ -26,3 +26,16 @@ it('moves nothing without a fault, and replaces the Pods that a drain evicts', a
   expect(new Set(replaced.filter((line) => line.startsWith('web')))).toEqual(new Set(['web b 900 app,injected']));
   expect(replaced.filter((line) => line.startsWith('web')).length).toBeGreaterThan(1);
 });
+
+it("finishes its boot with a budget whose Pods the disruption controller can't count", async () => {
+  const budget = {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'agents', namespace: 'shop' },
+    spec: { maxUnavailable: 1, selector: { matchLabels: { app: 'agent' } } },
+  };
+  const topology = parseTopology(await readSnapshot({ dump: listOf(...AWKWARD_CLUSTER, budget) }));
+  const cluster = new Cluster({ topology });
+  expect(await cluster.boot(MINUTE)).toBe(true);
+  expect(await cluster.type('kubectl get pdb agents -n shop -o yaml')).toContain('reason: SyncFailed');
+});

@@ -22,7 +22,7 @@ export const isFromSnapshot = (store: Pick<Store, 'restore'>, stored: StoredObje
 
 export const hasControlPlaneStarted = ({ objects }: Objects): boolean => SIGNS_OF_LIFE.every((key) => objects.has(key));
 
-/** A restored Node is Ready before its machine has started, so its Lease decides. One that was NotReady stays so. */
+/** A restored Node is Ready before its machine has started, so its Lease decides. One that fails first never renews it. */
 export function hasMachineStarted({ objects }: Objects, name: string): boolean {
   const node = objects.get(PREFIX.nodes + name);
   if (node === undefined) return false;
@@ -36,13 +36,12 @@ export const hasSnapshotStarted = (store: Objects, machines: readonly { readonly
   machines.every(({ name }) => hasMachineStarted(store, name)) &&
   areBudgetsCounted(store);
 
-/** A PodDisruptionBudget refuses every eviction until its controller has seen it. */
+/** A PodDisruptionBudget refuses every eviction until its controller has seen it. If that can't count its Pods, it only sets a condition. */
 function areBudgetsCounted({ objects }: Objects): boolean {
-  for (const [key, stored] of objects)
-    if (
-      key.startsWith(PREFIX.poddisruptionbudgets) &&
-      !readAs('poddisruptionbudgets', stored).status?.observedGeneration
-    )
-      return false;
+  for (const [key, stored] of objects) {
+    if (!key.startsWith(PREFIX.poddisruptionbudgets)) continue;
+    const { observedGeneration, conditions } = readAs('poddisruptionbudgets', stored).status ?? {};
+    if (observedGeneration === undefined && conditions === undefined) return false;
+  }
   return true;
 }
