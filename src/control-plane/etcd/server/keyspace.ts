@@ -164,7 +164,7 @@ export function restoredImage(data: string, membership: MembershipImage, bump: n
   return JSON.stringify(restored) + rows;
 }
 
-/** The image of a store that has got these values in one transaction, and no members yet. */
+/** The image of a store that holds these values at its first revision and has no members yet. */
 export function imageOfKeys(values: ReadonlyMap<string, string>): string {
   const main = FIRST_REVISION;
   const rows = [...values].map(([key, value], sub) => {
