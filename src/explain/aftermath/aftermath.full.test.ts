@@ -188,6 +188,7 @@ describe('a cluster with one node in each of three zones', () => {
     expect(aftermathHeadline(aftermath, run.now).says).toMatchInlineSnapshot(
       `"4 workloads are down, and 3 Pods fit nowhere."`,
     );
+    expect(aftermathHeadline(aftermath, run.now).more).toMatch(/^\d other workloads? kept a Ready Pod\.$/);
     expect(JSON.parse(JSON.stringify(aftermath))).toStrictEqual(aftermath);
     await run.runFor(MINUTE);
     expect(rowsOf(current(run))).toEqual(rowsOf(aftermath));

@@ -94,14 +94,14 @@ export function aftermathHeadline(aftermath: Aftermath, now: Micros): Headline {
   const [first] = workloads;
   const budget = unfinished[0]?.budgets[0];
   const key = budget?.key ?? (harm === undefined ? undefined : first?.evidence);
-  // Like the panel's group, this doesn't count the workloads that are short of replicas.
   const kept = workloads.filter(({ verdict }) => verdict === 'kept').length;
+  const rest = counted(kept, harm === undefined ? 'workload' : 'other workload');
   return {
     ...base,
     topic: 'aftermath',
     bad: !withheld && (unfinished.length > 0 || harm !== undefined),
     says: sentences(unfinished[0] && drainText(unfinished[0]), harm) || 'No workload went down.',
-    more: withheld ? undefined : `${kept} of ${counted(workloads.length, 'workload')} kept a Ready Pod.`,
+    more: kept === 0 ? undefined : `${rest} kept a Ready Pod.`,
     subject: key === undefined ? undefined : { kind: 'object', key },
   };
 }
