@@ -2,6 +2,8 @@
 import { sortedStrings } from '../lib/order.ts';
 import { labelValue, qualifiedName } from './names.ts';
 
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
+
 const KUBELET_LABELS = [
   'beta.kubernetes.io/arch',
   'beta.kubernetes.io/instance-type',
@@ -13,7 +15,7 @@ const KUBELET_LABELS = [
   'kubernetes.io/os',
   'node.kubernetes.io/instance-type',
   'topology.kubernetes.io/region',
-  'topology.kubernetes.io/zone',
+  ZONE_LABEL,
 ];
 
 const KUBELET_LABEL_NAMESPACES = ['kubelet.kubernetes.io', 'node.kubernetes.io'];

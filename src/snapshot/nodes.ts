@@ -1,9 +1,9 @@
 import { conditionOf } from '../api/conditions.ts';
+import { ZONE_LABEL } from '../api/kubelet-labels.ts';
 import { TAINT_UNSCHEDULABLE } from '../api/taints.ts';
 import type { DescribedMachine } from '../contracts/snapshot.ts';
 import type { Inventory, Item } from './inventory.ts';
 
-export const ZONE = 'topology.kubernetes.io/zone';
 const BETA_ZONE = 'failure-domain.beta.kubernetes.io/zone';
 /** The node lifecycle controller derives these taints from a Node's conditions and its cordon. */
 const DERIVED_TAINT =
@@ -26,9 +26,9 @@ export function settleNodes(inventory: Inventory): DescribedMachine[] {
   const { notes } = inventory;
   return inventory.list('Node').map((node) => {
     const { name, labels = {} } = node.metadata;
-    const zone = labels[ZONE] || labels[BETA_ZONE] || undefined;
+    const zone = labels[ZONE_LABEL] || labels[BETA_ZONE] || undefined;
     if (zone === undefined) notes.add('missing', 'Nodes without a zone label', name);
-    else node.metadata.labels = { ...labels, [ZONE]: zone };
+    else node.metadata.labels = { ...labels, [ZONE_LABEL]: zone };
     for (const [label, text] of SIGNS)
       if (Object.keys(labels).some((key) => label.test(key))) notes.add('not-simulated', text, name);
     // Every simulated machine starts healthy, so a cordon keeps new Pods away from one that wasn't.

@@ -1,10 +1,10 @@
 // Binds claims to their volumes, and supplies those that running Pods use but the files lack.
+import { ZONE_LABEL } from '../api/kubelet-labels.ts';
 import { Cloud } from '../api/protocols/cloud.ts';
 import { claimNameOf } from '../api/storage.ts';
 import { controllerReference } from '../api/owner-references.ts';
 import { BIND_COMPLETED } from '../api/volume-binding.ts';
 import { pathOf, type Inventory, type Item } from './inventory.ts';
-import { ZONE } from './nodes.ts';
 
 type Claim = Item<'PersistentVolumeClaim'>;
 
@@ -14,7 +14,7 @@ export function settleVolumes(inventory: Inventory): void {
     const node = inventory.get('Node', pod.spec.nodeName ?? '');
     if (node === undefined) continue;
     for (const claim of claimsOf(inventory, pod))
-      zonesByClaim.set(claim, (zonesByClaim.get(claim) ?? new Set<string>()).add(node.metadata.labels?.[ZONE]));
+      zonesByClaim.set(claim, (zonesByClaim.get(claim) ?? new Set<string>()).add(node.metadata.labels?.[ZONE_LABEL]));
   }
   for (const volume of inventory.list('PersistentVolume')) volume.status = { phase: 'Available' };
   for (const claim of inventory.list('PersistentVolumeClaim')) {
@@ -54,7 +54,7 @@ function inferVolume(
   const name = claim.spec.volumeName ?? `pvc-${claim.metadata.uid}`;
   const [zone] = zones;
   const isZonal = zones.size === 1 && zone !== undefined && !accessModes.some((mode) => mode.endsWith('Many'));
-  const term = { matchExpressions: [{ key: ZONE, operator: 'In', values: [zone] }] };
+  const term = { matchExpressions: [{ key: ZONE_LABEL, operator: 'In', values: [zone] }] };
   const assumed = isZonal ? "a disk in their Pod's zone" : 'reachable from every node';
   inventory.notes.add('missing', `Claims whose volume is missing, and is assumed to be ${assumed}`, pathOf(claim));
   return inventory.add(

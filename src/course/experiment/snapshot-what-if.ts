@@ -20,7 +20,7 @@ const SETTLING_TIME = 60 * SECOND;
 const HOSTNAME = 'kubernetes.io/hostname';
 const MAX_LABEL_VALUE = 63;
 
-export const isSnapshotRun = (run: Pick<Recording, 'topology'> | undefined): boolean =>
+export const hasSnapshot = (run: Pick<Recording, 'topology'> | undefined): boolean =>
   run?.topology['snapshot'] !== undefined;
 
 export function workloadIn(

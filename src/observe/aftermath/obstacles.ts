@@ -1,4 +1,5 @@
 // Why a Pod that isn't serving stays that way, or what it is still waiting for.
+import { ZONE_LABEL } from '../../api/kubelet-labels.ts';
 import { matchesTerm } from '../../api/node-affinity.ts';
 import { podCondition } from '../../api/pods.ts';
 import { claimsOfPod, uniqueVolumeName } from '../../api/storage.ts';
@@ -144,7 +145,7 @@ function pinnedVolume(scene: Scene, pod: Pod): Reason[] | undefined {
 }
 
 export const zoneOf = ({ nodes }: Scene, node: string): string | undefined =>
-  nodes.get(node)?.metadata.labels?.['topology.kubernetes.io/zone'];
+  nodes.get(node)?.metadata.labels?.[ZONE_LABEL];
 
 /** The forced detach only begins to count once no Pod on the lost node uses the volume, and a Terminating one still does. */
 function attachedElsewhere(scene: Scene, pod: Pod): Obstacle | undefined {

@@ -1,10 +1,10 @@
 // Turns the example's description into the List that kubectl would print for such a cluster.
+import { ZONE_LABEL } from '../../api/kubelet-labels.ts';
 import { randomSuffix } from '../../api/names.ts';
 import { fnv1a32 } from '../../lib/fnv.ts';
 import type { JsonObject } from '../../sim/env.ts';
 import { DAEMON_SETS, GPU, POOLS, REGION, WORKLOADS, ZONES, type Pool, type Workload } from './description.ts';
 
-const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const POOL_LABEL = 'node-pool';
 const READY = [{ type: 'Ready', status: 'True' }];
 const NODE_LOSS_TOLERATIONS = ['not-ready', 'unreachable'].map((condition) => ({

@@ -3,7 +3,7 @@ import { createStore } from 'zustand';
 import { VARIANT_IDS, type Experiment, type Variant } from '../../course/experiment/experiment.ts';
 import { Lockstep } from '../../course/experiment/lockstep.ts';
 import type { Deed, Move, Play } from '../../course/experiment/play.ts';
-import { isSnapshotRun } from '../../course/experiment/snapshot-what-if.ts';
+import { hasSnapshot } from '../../course/experiment/snapshot-what-if.ts';
 import { experimentOf, startsOf } from '../../course/experiment/source.ts';
 import { must } from '../../lib/assert.ts';
 import { shownNames } from '../../observe/model/shown-names.ts';
@@ -131,7 +131,7 @@ export class Comparison {
 
   /** A snapshot has no visitors, so its columns show the verdict on each workload instead of a score. */
   get judgesWorkloads(): boolean {
-    return isSnapshotRun(this.experiment.variants[0]?.recording);
+    return hasSnapshot(this.experiment.variants[0]?.recording);
   }
 
   get pace(): SharedPace {

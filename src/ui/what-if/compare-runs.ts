@@ -2,7 +2,7 @@
 import { linesOfField } from '../../course/experiment/difference-lines.ts';
 import type { DifferenceLine, Score } from '../../course/experiment/experiment.ts';
 import type { Side } from '../../course/experiment/play.ts';
-import { isSnapshotRun } from '../../course/experiment/snapshot-what-if.ts';
+import { hasSnapshot } from '../../course/experiment/snapshot-what-if.ts';
 import { editsOf } from '../../course/experiment/what-if.ts';
 import { changeText } from '../../explain/proof/field-report.ts';
 import { must } from '../../lib/assert.ts';
@@ -157,7 +157,7 @@ export async function openSides(
   const source = {
     kind: 'runs',
     question,
-    view: isSnapshotRun(shown.options) ? 'machines' : shown.view.getState().mode,
+    view: hasSnapshot(shown.options) ? 'machines' : shown.view.getState().mode,
     score: scoreFor(shown, from),
     from,
     sides: sides.map(({ name, lines, recording }) => ({ name, lines, recording })),

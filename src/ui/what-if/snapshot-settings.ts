@@ -1,4 +1,5 @@
 // The controls of What if… for a snapshot. No programs run there, so only the fields that affect scheduling are offered.
+import { ZONE_LABEL } from '../../api/kubelet-labels.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import type { DescribedMachine } from '../../contracts/snapshot.ts';
 import { BUDGET, EXTRA_NODE } from '../../course/experiment/snapshot-what-if.ts';
@@ -7,7 +8,6 @@ import type { JsonObject } from '../../lib/json.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { effective, POD, preset, replicas, tolerations, type Preset, type Setting } from './settings.ts';
 
-const ZONE = 'topology.kubernetes.io/zone';
 const MEBIBYTE = 1024 * 1024;
 const FACTORS = [0.25, 0.5, 0.75, 1.5, 2];
 
@@ -54,9 +54,13 @@ function request(manifest: JsonObject, resources: Path, resource: 'cpu' | 'memor
 function spread(manifest: JsonObject): Setting {
   const path = [...POD, 'topologySpreadConstraints'];
   const all = (valueAt(manifest, path) ?? []) as readonly JsonObject[];
-  const others = all.filter(({ topologyKey }) => topologyKey !== ZONE);
-  const own = all.find(({ topologyKey }) => topologyKey === ZONE);
-  const constraint = { maxSkew: 1, topologyKey: ZONE, labelSelector: valueAt(manifest, ['spec', 'selector']) ?? {} };
+  const others = all.filter(({ topologyKey }) => topologyKey !== ZONE_LABEL);
+  const own = all.find(({ topologyKey }) => topologyKey === ZONE_LABEL);
+  const constraint = {
+    maxSkew: 1,
+    topologyKey: ZONE_LABEL,
+    labelSelector: valueAt(manifest, ['spec', 'selector']) ?? {},
+  };
   const spreading = (phrase: string, whenUnsatisfiable: string): Preset =>
     preset(phrase, path, [...others, { ...constraint, whenUnsatisfiable }]);
   return {

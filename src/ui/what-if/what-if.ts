@@ -2,7 +2,7 @@
 import { linesOfField } from '../../course/experiment/difference-lines.ts';
 import type { DifferenceLine } from '../../course/experiment/experiment.ts';
 import { experimentText } from '../../course/experiment/save.ts';
-import { isSnapshotRun, snapshotWith, withSettledStart } from '../../course/experiment/snapshot-what-if.ts';
+import { hasSnapshot, snapshotWith, withSettledStart } from '../../course/experiment/snapshot-what-if.ts';
 import { changedPaths, recordingWith, type Workload } from '../../course/experiment/what-if.ts';
 import { must } from '../../lib/assert.ts';
 import { valueAt } from '../../lib/field-path.ts';
@@ -34,7 +34,7 @@ export async function openWhatIf(
 ): Promise<void> {
   const side = sideOf(page, run);
   if (side === undefined) return;
-  const isSnapshot = isSnapshotRun(side.recording);
+  const isSnapshot = hasSnapshot(side.recording);
   const own = isSnapshot ? { ...side, recording: withSettledStart(side.recording) } : side;
   const start = isSnapshot ? snapshotWith(own.recording, workload, versions) : own.recording;
   const specs = [
