@@ -13,8 +13,8 @@ import { SECOND, type Micros } from '../../sim/env.ts';
 import type { Run } from '../session/run.ts';
 import { currentVeil } from '../stores/guide.ts';
 
-/** A large cluster takes a while to judge, so a running one is judged once in this time. */
-const PERIOD = 2 * SECOND;
+/** Judging reads every Pod, so a running cluster is judged once in this time. */
+const periodOf = ({ pods }: World): Micros => 2 * SECOND * Math.max(1, Math.round(pods.size / 1_000));
 
 /** Once it has settled, only a write to one of these or a fault can change the outcome. */
 const KINDS = [PREFIX.pods, PREFIX.nodes, PREFIX.poddisruptionbudgets, PREFIX.deployments, PREFIX.jobs];
@@ -29,10 +29,11 @@ interface Judged {
 const judged = new WeakMap<World, Judged>();
 
 /** The aftermath at the displayed moment, unless a lesson or a mystery hides it. */
-export function shownAftermath({ trace, options }: Run): Aftermath | undefined {
+export function shownAftermath({ trace, state, options }: Run): Aftermath | undefined {
   const { model, status } = trace.getState();
   const { world, history } = model;
-  const time = status.running ? Math.floor(world.now / PERIOD) : world.now;
+  const isMoving = status.running || state.getState().skipping;
+  const time = isMoving ? Math.floor(world.now / periodOf(world)) : world.now;
   const faults = `${world.faults.size} ${history.faults.items.length}`;
   const writes = [history.commands.items.at(-1)?.at, ...KINDS.map((kind) => world.changed.get(kind))].join();
   let known = judged.get(world);
