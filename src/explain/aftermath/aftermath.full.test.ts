@@ -58,7 +58,7 @@ async function start(zones: readonly string[], cloud = false): Promise<DrillRun>
   return run;
 }
 
-function current(run: DrillRun): Aftermath {
+function current(run: Pick<DrillRun, 'model'>): Aftermath {
   const aftermath = aftermathOf(run.model);
   if (aftermath === undefined) throw new Error('No fault has hit a node.');
   return aftermath;
@@ -218,6 +218,15 @@ describe('a cluster with one node in each of three zones', () => {
       }
     `);
   }, 60_000);
+
+  test('judges nothing once the history has dropped Pods that the fault may have hit', () => {
+    const at = current(run).disruptions[0]?.at ?? NaN;
+    const after = (podsForgottenUntil: number) =>
+      current({ model: { ...run.model, history: { ...run.model.history, podsForgottenUntil } } });
+    expect(after(at - 1)).toEqual(current(run));
+    expect(rowsOf(after(at))['cart']).toBe('not-judged | The page no longer remembers all Pods since the fault.');
+    expect(aftermathHeadline(after(at), run.now).more).toContain('can no longer judge it');
+  });
 
   test('starts afresh with a drain, which names the budget that blocks it', async () => {
     await run.must('kubectl create pdb big --selector=app=big --min-available=3');

@@ -65,6 +65,8 @@ function reasonText(reason: Reason, { kind, readyBefore }: WorkloadOutcome): str
       return 'This DaemonSet only serves the lost nodes.';
     case 'no-budgets':
       return 'Its PodDisruptionBudgets are unknown.';
+    case 'forgotten':
+      return 'The page no longer remembers all Pods since the fault.';
   }
 }
 

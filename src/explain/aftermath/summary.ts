@@ -81,15 +81,18 @@ export function waitText({ kind, count, at }: Wait, now: Micros): string {
 
 /** The verdict in two sentences, or what it is waiting for. `says` stays the same while it waits, so that one skip gets to the end. */
 export function aftermathHeadline(aftermath: Aftermath, now: Micros): Headline {
-  const { waits, workloads, drains } = aftermath;
+  const { waits, workloads, drains, withheld } = aftermath;
   const [wait] = waits;
   const base = { rank: Rank.machine, namesFault: true };
   if (wait !== undefined) {
     const says = disruptionsText(aftermath);
     return { ...base, topic: 'aftermath-wait', bad: false, says, more: waitText(wait, now), waits: true };
   }
+  if (withheld === 'forgotten') {
+    const more = 'So many Pods have been deleted since the fault that the page can no longer judge it.';
+    return { ...base, topic: 'aftermath', bad: false, says: disruptionsText(aftermath), more };
+  }
   const unfinished = drains.filter(({ state }) => state !== 'drained');
-  const withheld = workloads.some(({ reasons }) => reasons[0]?.kind === 'no-budgets');
   const harm = harmText(workloads);
   const [first] = workloads;
   const budget = unfinished[0]?.budgets[0];

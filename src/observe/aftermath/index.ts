@@ -6,7 +6,14 @@ import { drainOf } from './drains.ts';
 import { judge, type Judged } from './judge.ts';
 import { sceneOf, type Run, type Scene } from './obstacles.ts';
 import { podLivesOf } from './pod-lives.ts';
-import { VERDICTS, type Aftermath, type DrainOutcome, type Wait, type WorkloadOutcome } from './types.ts';
+import {
+  VERDICTS,
+  type Aftermath,
+  type DrainOutcome,
+  type Wait,
+  type Withheld,
+  type WorkloadOutcome,
+} from './types.ts';
 import { workloadsOf } from './workloads.ts';
 
 /** Longer than the scheduler's backoff and a drain's retry, so whatever reacts to a change has done so by then. */
@@ -23,14 +30,13 @@ export function aftermathOf(run: Run, snapshot?: { readonly hasBudgets: boolean 
   const drains = disruptions
     .filter(({ kind, until }) => kind === 'drain' && until === undefined)
     .map((drain) => drainOf(scene, lives, drain));
+  const withheld = (kind: Withheld): Aftermath => ({
+    ...{ disruptions, settled: true, waits: [], drains, withheld: kind },
+    workloads: sorted(workloads.map((one) => ({ ...one, verdict: 'not-judged', downFor: 0, reasons: [{ kind }] }))),
+  });
   if (snapshot?.hasBudgets === false && disruptions.some(({ kind }) => kind === 'drain'))
-    return {
-      disruptions,
-      settled: true,
-      waits: [],
-      workloads: sorted(workloads.map((one) => ({ ...one, verdict: 'not-judged', reasons: [{ kind: 'no-budgets' }] }))),
-      drains: drains.map((drain) => ({ ...drain, state: 'not-judged' })),
-    };
+    return { ...withheld('no-budgets'), drains: drains.map((drain) => ({ ...drain, state: 'not-judged' })) };
+  if (run.history.podsForgottenUntil >= scene.start) return withheld('forgotten');
   const waits = waitsOf(scene, judged, drains);
   return { disruptions, settled: waits.length === 0, waits, workloads: sorted(workloads), drains };
 }

@@ -12,7 +12,12 @@ export interface Aftermath {
   readonly workloads: readonly WorkloadOutcome[];
   /** One for each node that is still cordoned by a drain. */
   readonly drains: readonly DrainOutcome[];
+  /** Why no workload is judged. */
+  readonly withheld?: Withheld;
 }
+
+/** The snapshot doesn't say which PodDisruptionBudgets exist, or the page's history has dropped Pods that the fault may have hit. */
+export type Withheld = 'no-budgets' | 'forgotten';
 
 export interface Disruption {
   readonly kind: 'power-off' | 'zone-outage' | 'isolation' | 'pause' | 'drain';
@@ -94,8 +99,7 @@ export type NotJudged =
   | { readonly kind: 'operator' | 'other-scheduler' | 'already-down' | 'scaled-to-zero' }
   /** A DaemonSet that only runs on the lost nodes. */
   | { readonly kind: 'lost-with-nodes' }
-  /** The snapshot doesn't say which PodDisruptionBudgets exist. */
-  | { readonly kind: 'no-budgets' };
+  | { readonly kind: Withheld };
 
 /** The nodes that one scheduler plugin rejected for the same reason. Those that came closest to fitting are listed first. */
 export interface Misfit {

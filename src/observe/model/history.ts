@@ -27,6 +27,8 @@ export interface History extends BrowserHistory, FailureHistory, KeptRecords, Lo
   readonly revisions: Ring<Revision>;
   /** Several objects can have a key, one after another. `writesOf` tells them apart. */
   readonly byKey: Map<string, Revision[]>;
+  /** `byKey` may have dropped deleted Pods whose last write was at or before this time. */
+  podsForgottenUntil: Micros;
   readonly byRevision: Map<number, Revision[]>;
   readonly causes: Map<string, Cause>;
   /** Causes that were answered by the same piece of work, by the id that stands for all of them. */
@@ -153,6 +155,7 @@ export function createHistory(): History {
     ...createLoadHistory(),
     revisions: createRing(12_000),
     byKey: new Map(),
+    podsForgottenUntil: -Infinity,
     byRevision: new Map(),
     causes: new Map(),
     joins: new Map(),

@@ -78,6 +78,23 @@ test('large objects fill no store beyond its budget, and their origin and presen
   expect(model.checks.violations).toEqual([]);
 });
 
+test('a large cluster remembers the replacement of all its Pods, and then knows what it has forgotten', () => {
+  const model = createModel();
+  const { write } = feeder(model);
+  const pod = JSON.stringify({ metadata: { name: 'a' }, spec: { containers: [] }, status: { message: LARGE } });
+  const podKey = (name: string): string => `/registry/pods/default/${name}`;
+  const replace = (from: number, to: number): void => {
+    for (let i = from; i < to; i++) for (const value of [pod, pod, pod, undefined]) write(podKey(`old-${i}`), value);
+  };
+  for (let i = 0; i < 50; i++) write(podKey(`new-${i}`), pod);
+  replace(0, 50);
+  expect([model.history.byKey.has(podKey('old-0')), model.history.podsForgottenUntil]).toEqual([true, -Infinity]);
+  const replacedAt = model.world.now;
+  replace(50, 200);
+  expect(model.history.byKey.has(podKey('old-49'))).toBe(false);
+  expect(model.history.podsForgottenUntil).toBeGreaterThan(replacedAt);
+});
+
 test('a process that prints much loses its old lines, and a quiet one keeps them', () => {
   const model = createModel();
   const { see } = feeder(model);

@@ -4,6 +4,7 @@ import type { DialRecord, TraceEvent } from '../../sim/trace.ts';
 import { forgetVersions, type History, type OutputLine } from '../../observe/model/history.ts';
 import type { Ring } from '../../observe/model/ring.ts';
 import type { Schedule, World } from '../../observe/model/world.ts';
+import { PREFIX } from '../../observe/store/stored.ts';
 
 const MB = 1_000_000;
 
@@ -22,6 +23,9 @@ export const BUDGETS = {
 
 /** A sweep looks at all stores, so it happens once for this many new bytes. */
 export const SWEEP_BYTES = 4 * MB;
+
+/** About this many versions remain of a Pod that an outage has replaced. */
+const WRITES_PER_POD = 6;
 
 /** Estimates for a record without its texts, and for a chain of packet rules. */
 const RECORD_BYTES = 150;
@@ -50,9 +54,7 @@ export function sweep(history: History, world: World): void {
   const oldest = revisions.items[0]?.at ?? 0;
   for (const [revision, [write]] of byRevision)
     if (write !== undefined && write.at < oldest) byRevision.delete(revision);
-  const deleted = [...byKey].filter(([key]) => !world.objects.has(key));
-  for (const [key] of beyond(deleted, ([, writes]) => total(writes, bytesOfWrite), BUDGETS.deletedObjects))
-    byKey.delete(key);
+  fitDeletedObjects(history, world);
   for (const writes of byKey.values()) forgetVersions(writes, beyond(writes, bytesOfWrite, BUDGETS.oneObject).length);
   for (const commands of [history.commands.items, history.chains.list])
     for (const { writes } of beyond(commands, (one) => total(one.writes, bytesOfWrite), BUDGETS.commands))
@@ -63,6 +65,17 @@ export function sweep(history: History, world: World): void {
   for (const [key] of beyond([...history.pages], ([, page]) => bytesOfPage(page), BUDGETS.pages))
     history.pages.delete(key);
   fitOutputs([...outputs.values()]);
+}
+
+/** The verdict on an outage reads every Pod that it replaced, so a large cluster gets room for all of them. */
+function fitDeletedObjects(history: History, world: World): void {
+  const budget = Math.max(BUDGETS.deletedObjects, WRITES_PER_POD * total(world.pods.values(), bytesOfWrite));
+  const deleted = [...history.byKey].filter(([key]) => !world.objects.has(key));
+  for (const [key, writes] of beyond(deleted, ([, all]) => total(all, bytesOfWrite), budget)) {
+    history.byKey.delete(key);
+    if (key.startsWith(PREFIX.pods))
+      history.podsForgottenUntil = Math.max(history.podsForgottenUntil, writes.at(-1)?.at ?? 0);
+  }
 }
 
 /** The busiest processes lose lines first. */
@@ -97,7 +110,7 @@ function bytesOfPage(result: LoadResult): number {
   return RECORD_BYTES + (result.kind === 'text' ? result.text.length : 0);
 }
 
-function total<T>(items: readonly T[], sizeOf: (item: T) => number): number {
+function total<T>(items: Iterable<T>, sizeOf: (item: T) => number): number {
   let sum = 0;
   for (const item of items) sum += sizeOf(item);
   return sum;

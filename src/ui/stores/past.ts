@@ -78,7 +78,7 @@ export function neighbour(live: Model, at: Micros, step: 1 | -1): Micros | undef
  * these maps are shared.
  */
 export function historyAt(history: History, at: Micros): History {
-  const { causes, joins, chains, commandFailures, pages } = history;
+  const { causes, joins, chains, commandFailures, pages, podsForgottenUntil } = history;
   const byRevision = clusterDeletedAt(history) > at ? revisionsUntil(history, at) : history.byRevision;
   const byKey = once(() => cutLists(history.byKey, at));
   const schedules = once(() => cutLists(history.schedules, at));
@@ -91,6 +91,7 @@ export function historyAt(history: History, at: Micros): History {
     chains,
     commandFailures,
     pages,
+    podsForgottenUntil,
     browserStates: cut(history.browserStates, at),
     pageLoads: cut(history.pageLoads, at),
     autoscalings: cutLists(history.autoscalings, at),
