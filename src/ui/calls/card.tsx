@@ -1,5 +1,5 @@
 import { Handle, Position, type Node, type NodeProps } from '@xyflow/react';
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, type CSSProperties, type ReactNode } from 'react';
 import { groupBy } from '../../lib/group-by.ts';
 import { counted } from '../../observe/selectors/words.ts';
 import { objectAt, tint, useChoose, useDropTarget } from '../apps/choose.ts';
@@ -11,6 +11,7 @@ import { useRunState, useTrace } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import type { Box } from '../stores/map-layout.ts';
 import css from './cards.module.css';
+import { nameWidth } from './layout.ts';
 import { tagOf } from './machine-row.tsx';
 import type { Card } from './picture.ts';
 import { VisitorsCard } from './visitors-card.tsx';
@@ -51,6 +52,7 @@ function CardBox({ card }: { readonly card: Card }): ReactNode {
   return (
     <div
       className={css.card}
+      style={{ '--name': `${nameWidth(name)}px` } as CSSProperties}
       data-card={name}
       data-kind={card.kind}
       data-plain={card.row === undefined || undefined}

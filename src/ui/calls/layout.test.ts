@@ -9,8 +9,8 @@ function shapeOf(pairs: string[], idle: string[] = []): Shape {
   const ids = new Set([...arrows.flatMap(({ from, to }) => [from, to]), ...idle]);
   const cards = [...ids].map((id) => ({
     id,
-    nameLength: id.length,
-    captionLength: id.length + 8,
+    name: id,
+    caption: `Service ${id}`,
     isVisitors: id === 'visitors',
     hasPods: id !== 'a',
   }));
@@ -39,6 +39,11 @@ describe('the layout of calls', () => {
     expect(get(boxes, 'report').y).toBeGreaterThan(idleTop ?? NaN);
     expect(get(boxes, 'redis').y).toBeLessThan(idleTop ?? NaN);
     expect(zoom).toBeGreaterThan(1);
+  });
+
+  it('gives a name with wide letters a wider card', () => {
+    const { boxes } = lay(shapeOf([], ['recommendations-mw', 'little-filter-list']), 900, 500);
+    expect(get(boxes, 'recommendations-mw').width).toBeGreaterThan(get(boxes, 'little-filter-list').width);
   });
 
   it('looks the same whichever call came first, with versions in their order', () => {

@@ -1,4 +1,5 @@
 // Fits the call graph to its pane. Lengths are pixels at zoom 1.
+import { textWidth } from '../machines/text-fit.ts';
 import type { Size } from '../stores/map-layout.ts';
 import { GAP, layersOf, MARGIN, type Layers, type Room } from './layers.ts';
 import type { Link, Order } from './order.ts';
@@ -11,8 +12,8 @@ export interface Shape {
 
 interface CardShape {
   readonly id: string;
-  readonly nameLength: number;
-  readonly captionLength: number;
+  readonly name: string;
+  readonly caption: string;
   readonly isVisitors: boolean;
   readonly hasPods: boolean;
 }
@@ -59,12 +60,13 @@ export function layoutOf(shape: Shape, order: Order, pane: Size, maxZoom: number
   return { ...arranged(best.form, spread, pane.height / zoom - idleHeight), zoom };
 }
 
-/** The factors are the average widths of a letter. */
-function sizeOf({ nameLength, captionLength, isVisitors, hasPods }: CardShape, form: Form): Size {
-  if (isVisitors) return VISITORS;
-  const [name, caption] = [nameLength * 8, captionLength * 6.4];
-  if (!hasPods) return { width: Math.min(MAX_CARD_WIDTH, Math.max(name, caption) + 30), height: CARD_HEIGHT.wide };
-  const content = form === 'wide' ? Math.max(name + 80, caption + 76) : Math.max(name, caption, 112);
+export const nameWidth = (name: string): number => Math.ceil(textWidth(name, 16));
+
+function sizeOf(card: CardShape, form: Form): Size {
+  if (card.isVisitors) return VISITORS;
+  const [name, caption] = [nameWidth(card.name), Math.ceil(textWidth(card.caption, 12.5))];
+  if (!card.hasPods) return { width: Math.min(MAX_CARD_WIDTH, Math.max(name, caption) + 30), height: CARD_HEIGHT.wide };
+  const content = form === 'wide' ? Math.max(name + 88, caption + 76) : Math.max(name, caption, 112);
   return { width: Math.ceil(Math.min(MAX_CARD_WIDTH, content + 20)), height: CARD_HEIGHT[form] };
 }
 

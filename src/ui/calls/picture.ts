@@ -110,8 +110,8 @@ export function shapeOf({ cards, arrows }: Picture): Shape {
   return {
     cards: cards.map(({ id, kind, name, caption, row }) => ({
       id,
-      nameLength: name.length,
-      captionLength: caption.length,
+      name,
+      caption,
       isVisitors: kind === 'visitors',
       hasPods: row !== undefined,
     })),
