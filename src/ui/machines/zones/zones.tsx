@@ -117,7 +117,7 @@ function ZoneBox({ name, hasHeading, count, outage, children }: ZoneProps): Reac
       {hasHeading && (
         <header style={{ height: HEADING }}>
           <h2 translate={name === undefined ? undefined : 'no'} title={name}>
-            {name ?? 'No zone'}
+            <bdi>{name ?? 'No zone'}</bdi>
           </h2>
           {outage !== undefined && <FaultChip id={outage} text="Zone outage" />}
         </header>
