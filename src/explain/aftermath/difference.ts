@@ -8,10 +8,18 @@ const MIN_DOWNTIME_GAIN = 30 * SECOND;
 
 export const workloadId = ({ kind, namespace, name }: WorkloadOutcome): string => `${kind} ${namespace}/${name}`;
 
+/** Higher is better. A change can take a workload down before the fault does, which is the worst outcome. */
+function rankOf({ verdict, reasons }: WorkloadOutcome): number | undefined {
+  if (verdict !== 'not-judged') return VERDICTS.indexOf(verdict);
+  return reasons[0]?.kind === 'already-down' ? -1 : undefined;
+}
+
 /** Positive: the workload has fared better in `b`. */
 function gainOf(a: WorkloadOutcome, b: WorkloadOutcome | undefined): number {
-  if (b === undefined || a.verdict === 'not-judged' || b.verdict === 'not-judged') return 0;
-  if (a.verdict !== b.verdict) return VERDICTS.indexOf(b.verdict) - VERDICTS.indexOf(a.verdict);
+  const [rankInA, rankInB] = [rankOf(a), b && rankOf(b)];
+  if (b === undefined || rankInA === undefined || rankInB === undefined) return 0;
+  if (rankInA !== rankInB) return rankInB - rankInA;
+  if (a.verdict === 'not-judged') return 0;
   const shorter = a.downFor - b.downFor;
   return a.desired - a.ready - (b.desired - b.ready) || (Math.abs(shorter) < MIN_DOWNTIME_GAIN ? 0 : shorter);
 }
@@ -27,6 +35,7 @@ export function gainsOf(a: Aftermath, b: Aftermath): Map<string, number> {
 
 /** `B is better for indexer, and worse for cart.` */
 export function differenceText(a: Aftermath, b: Aftermath): string {
+  if (a.withheld ?? b.withheld) return "Without verdicts, the runs can't be compared.";
   const gains = gainsOf(a, b);
   const names = (sign: number): string =>
     listed(
@@ -39,5 +48,5 @@ export function differenceText(a: Aftermath, b: Aftermath): string {
   const [inA, inB] = [a, b].map(({ drains }) => drains.every(({ state }) => state === 'drained'));
   const drain = inA === inB ? '' : `The drain only finishes in ${inA ? 'A' : 'B'}.`;
   const text = [drain, clauses.length > 0 && `B is ${clauses.join(', and ')}.`].filter(Boolean).join(' ');
-  return text || 'Every workload has the same verdict in both.';
+  return text || 'Every workload that is judged in both has the same verdict.';
 }

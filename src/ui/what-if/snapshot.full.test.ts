@@ -85,6 +85,18 @@ it('finds room with one more node or smaller requests, but not with more replica
   expect(await whatIf(WEB, '3 replicas')).toBe('B is worse for web.');
 });
 
+it('counts a change that leaves no Ready Pod before the fault as worse', async () => {
+  const { whatIf } = await drained(0);
+  expect(await whatIf(WEB, 'a CPU request of 6000m')).toContain('B is worse for web.');
+});
+
+it('does not call two runs alike if one has no verdict', () => {
+  const judged = { disruptions: [], settled: true, waits: [], workloads: [], drains: [] };
+  expect(differenceText(judged, { ...judged, withheld: 'forgotten' })).toBe(
+    "Without verdicts, the runs can't be compared.",
+  );
+});
+
 it('unblocks a drain with another budget, and checks edited YAML as the API server would', async () => {
   const { subject, whatIf } = await drained(2);
   const text = await whatIf(`${PREFIX.poddisruptionbudgets}default/guard`, 'a budget of maxUnavailable 1');
