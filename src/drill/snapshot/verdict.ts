@@ -1,6 +1,6 @@
 // Decides whether a fault fails the drill, from what became of the workloads.
 import { budgetText, figuresText, reasonsText } from '../../explain/aftermath/reasons.ts';
-import { aftermathHeadline, verdictTitle } from '../../explain/aftermath/summary.ts';
+import { aftermathHeadline, doubtText, isInDoubt, verdictTitle } from '../../explain/aftermath/summary.ts';
 import { sentences } from '../../explain/headline/headline.ts';
 import { groupBy } from '../../lib/group-by.ts';
 import type { Aftermath, Verdict, WorkloadOutcome } from '../../observe/aftermath/types.ts';
@@ -22,19 +22,13 @@ const UNFINISHED_DRAIN = { status: 'failed', severity: 5 } as const;
 const idOf = ({ namespace, name }: { readonly namespace: string; readonly name: string }) => `${namespace}/${name}`;
 
 export function verdictOf(aftermath: Aftermath, now: Micros): Omit<TrialVerdict, 'seconds'> {
-  // Most clusters have workloads that can't be judged, but they only matter to a fault that takes Pods from them.
-  const affected = aftermath.workloads.filter(
-    ({ verdict, ready, readyBefore }) => verdict !== 'kept' && (verdict !== 'not-judged' || ready < readyBefore),
-  );
+  const affected = aftermath.workloads.filter((one) => isInDoubt(one) || !['kept', 'not-judged'].includes(one.verdict));
   const drains = aftermath.drains.filter(({ state }) => state !== 'drained');
   const effects = [...affected.map(({ verdict }) => EFFECTS[verdict]), ...drains.map(() => UNFINISHED_DRAIN)];
   const status = TRIAL_STATUSES.find((worst) => effects.some((effect) => effect.status === worst)) ?? 'passed';
-  const names = (wanted: Verdict) => listed(affected.filter(({ verdict }) => verdict === wanted).map(idOf), 3);
-  const pending = names('no-room');
-  const headline =
-    status === 'not-judged'
-      ? `The simulation can't tell whether ${names('not-judged')} would recover.`
-      : aftermathHeadline(aftermath, now).says;
+  const pending = listed(affected.filter(({ verdict }) => verdict === 'no-room').map(idOf), 3);
+  const doubt = status === 'not-judged' && doubtText(affected);
+  const headline = doubt || aftermathHeadline(aftermath, now).says;
   const budgets = drains.flatMap((drain) => drain.budgets);
   const details: Section[] = [
     { title: 'Blocking the drain', items: budgets.map((one) => ({ subject: idOf(one), text: budgetText(one) })) },

@@ -194,6 +194,14 @@ describe('a cluster with one node in each of three zones', () => {
     expect(rowsOf(current(run))).toEqual(rowsOf(aftermath));
   }, 60_000);
 
+  test("doesn't say that nothing went down if only an operator's Pod did", () => {
+    const aftermath = current(run);
+    const workloads = aftermath.workloads.filter(({ verdict }) => verdict === 'kept' || verdict === 'not-judged');
+    expect(aftermathHeadline({ ...aftermath, workloads }, run.now).says).toBe(
+      "The simulation can't tell whether default/kafka would recover.",
+    );
+  });
+
   test('says what a heal brought back', async () => {
     run.fault('power-on n2');
     expect(rowsOf(await settle(run))).toMatchInlineSnapshot(`

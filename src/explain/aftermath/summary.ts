@@ -98,15 +98,25 @@ export function aftermathHeadline(aftermath: Aftermath, now: Micros): Headline {
   const budget = unfinished[0]?.budgets[0];
   const key = budget?.key ?? (harm === undefined ? undefined : first?.evidence);
   const kept = workloads.filter(({ verdict }) => verdict === 'kept').length;
+  const otherwise = withheld ? 'No workload is judged.' : 'No workload went down.';
   const rest = counted(kept, harm === undefined ? 'workload' : 'other workload');
   return {
     ...base,
     topic: 'aftermath',
     bad: !withheld && (unfinished.length > 0 || harm !== undefined),
-    says: sentences(unfinished[0] && drainText(unfinished[0]), harm) || 'No workload went down.',
+    says: sentences(unfinished[0] && drainText(unfinished[0]), harm) || doubtText(workloads) || otherwise,
     more: kept === 0 ? undefined : `${rest} kept a Ready Pod.`,
     subject: key === undefined ? undefined : { kind: 'object', key },
   };
+}
+
+/** Most clusters have workloads that can't be judged, but they only matter to a fault that takes Pods from them. */
+export const isInDoubt = ({ verdict, ready, readyBefore }: WorkloadOutcome): boolean =>
+  verdict === 'not-judged' && ready < readyBefore;
+
+export function doubtText(workloads: readonly WorkloadOutcome[]): string | false {
+  const names = workloads.filter(isInDoubt).map(({ namespace, name }) => `${namespace}/${name}`);
+  return names.length > 0 && `The simulation can't tell whether ${listed(names, 3)} would recover.`;
 }
 
 /** The two worst findings: `postgres can't leave eu-west-1b, and 3 Pods fit nowhere.` */
