@@ -26,15 +26,21 @@ const drop = (name: string, text: string): Promise<void> =>
     { name, text },
   );
 
-/** Selects all, lets the browser report the selection as late as it does on a busy computer, and copies. */
-async function copyAll(): Promise<string> {
-  await page.keyboard.press('Control+a');
-  return page.evaluate(async () => {
+/** Lets the browser report the selection as late as it does on a busy computer, which may be just after another key. */
+const reportSelectionLate = (key?: { code: string; keyCode: number }): Promise<void> =>
+  page.evaluate(async (key) => {
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    if (key) document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true }));
     const { now } = Date;
     Date.now = () => now() + 1_000;
     document.dispatchEvent(new Event('selectionchange'));
     Date.now = now;
+  }, key);
+
+async function copyAll(): Promise<string> {
+  await page.keyboard.press('Control+a');
+  await reportSelectionLate();
+  return page.evaluate(() => {
     const clipboardData = new DataTransfer();
     document.activeElement?.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true }));
     return clipboardData.getData('text/plain');
@@ -121,6 +127,13 @@ test('Ctrl+A selects all of a long manifest', async () => {
   await page.getByRole('combobox', { name: 'file' }).selectOption('long.yaml');
   await page.locator('.view-lines').click();
   expect(await copyAll()).toBe(LONG_TEXT);
+});
+
+test("the cursor doesn't jump back on a busy page", async () => {
+  await page.keyboard.press('Control+Home');
+  await reportSelectionLate({ code: 'End', keyCode: 35 });
+  await page.keyboard.type('!');
+  await expect(page.locator('.view-line', { hasText: '!' })).toHaveText('# line 0!');
 });
 
 test('the lesson editor shows that it loads, selects a long lesson, and offers no link to a broken one', async () => {

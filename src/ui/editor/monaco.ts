@@ -85,16 +85,18 @@ function indentOnEnter(code: Code): void {
 }
 
 /**
- * Monaco gives screen readers a hidden copy of the selection, and replaces the middle of a long one with an ellipsis. If the browser reports
- * that copy's selection late, Monaco takes it for the user's, and shortens the real selection to its length.
+ * Monaco gives screen readers a hidden copy of the selection. If the browser reports that copy's selection late, Monaco takes it for the
+ * user's. But the copy is only updated when the editor draws, and has an ellipsis in place of a long selection's middle.
  */
-function keepLongSelections(code: Code): void {
-  const ignoreAbridged = (event: Event): void => {
-    const selection = code.hasTextFocus() ? getSelection() : null;
+function keepSelection(code: Code): void {
+  const guard = (event: Event): void => {
+    if (!code.hasTextFocus()) return;
+    code.render();
+    const selection = getSelection();
     if (selection?.rangeCount && selection.getRangeAt(0).toString().includes('…')) event.stopImmediatePropagation();
   };
-  addEventListener('selectionchange', ignoreAbridged, true);
-  code.onDidDispose(() => removeEventListener('selectionchange', ignoreAbridged, true));
+  addEventListener('selectionchange', guard, true);
+  code.onDidDispose(() => removeEventListener('selectionchange', guard, true));
 }
 
 function schemas(): NonNullable<MonacoYamlOptions['schemas']> {
@@ -175,7 +177,7 @@ export function createCode(element: HTMLElement, options?: monaco.editor.IStanda
     ...options,
   });
   indentOnEnter(code);
-  keepLongSelections(code);
+  keepSelection(code);
   return code;
 }
 
