@@ -46,7 +46,7 @@ test('What if… unblocks the drain of a snapshot with another budget @sweep', a
   await page.getByRole('button', { name: 'What if…' }).click();
   await page.getByRole('combobox', { name: 'PodDisruptionBudget' }).selectOption('a budget of maxUnavailable 1');
   await page.getByRole('button', { name: 'Compare' }).click();
-  const verdict = page.locator('[data-verdict]');
+  const verdict = page.locator('p[data-verdict]');
   await expect(verdict).toContainText('The drain only finishes in B.', { timeout: 240_000 });
   await expect(verdict).toContainText('A simulation of scheduling');
 });
