@@ -10,7 +10,7 @@ function shapeOf(pairs: string[], idle: string[] = []): Shape {
   const cards = [...ids].map((id) => ({
     id,
     name: id,
-    caption: `Service ${id}`,
+    caption: 'Service checkout',
     isVisitors: id === 'visitors',
     hasPods: id !== 'a',
   }));
