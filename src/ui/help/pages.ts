@@ -37,7 +37,6 @@ interface HelpSection {
 
 const REFERENCE = [
   'glossary',
-  'course',
   'curricula',
   'interface',
   'accessibility',
