@@ -24,9 +24,9 @@ describe('the task files', () => {
     expect(repairs.filter(([, { diagnosis }]) => diagnosis === undefined).map(([name]) => name)).toEqual([]);
   });
 
-  it.each(['README.md', 'docs/exam.md'])('are counted correctly in %s', (page) => {
+  it('are counted correctly in the manual', () => {
     const [ckad, cka] = EXAM_NAMES.map((exam) => [...tasks.values()].filter(({ domains }) => domains[exam]).length);
-    expect(readFileSync(page, 'utf8')).toContain(`${ckad} CKAD or ${cka} CKA tasks`);
+    expect(readFileSync('docs/exam.md', 'utf8')).toContain(`${ckad} CKAD or ${cka} CKA tasks`);
   });
 
   it.each([

@@ -162,7 +162,7 @@ function parameters(): string {
     ['`lesson-text`', 'the text of a [shared lesson](write-a-lesson.md)', ''],
     ['`assignment`, `homework`', "an [assignment](homework.md), or a student's work saved in this browser", ''],
     ['`exam`', '`ckad` or `cka`: a [practice exam](exam.md)', ''],
-    ['`draw`', "a whole number that fixes an exam's tasks; `seed` does too, but from a smaller CKA pool", 'random'],
+    ['`draw`', "a whole number that fixes an exam's tasks", 'random'],
     ['`attempt`', 'an assigned exam saved in this browser', ''],
     ['`drill`', 'opens a [drill](drills.md#in-the-page): empty, `shop`, or shared manifests', ''],
     ['`r`, `run`', 'a recording, which replaces all other parameters', ''],
