@@ -62,7 +62,7 @@ const REFERENCE = [
 export const SECTIONS: readonly HelpSection[] = [
   {
     heading: 'Getting started',
-    pages: ['page', 'faults', 'browser', 'terminal', 'local-clusters', 'docker', 'helm'].map(manualPage),
+    pages: ['page', 'faults', 'experiments', 'browser', 'terminal', 'local-clusters', 'docker', 'helm'].map(manualPage),
   },
   {
     heading: 'Learning',
@@ -70,9 +70,7 @@ export const SECTIONS: readonly HelpSection[] = [
   },
   {
     heading: 'Teaching',
-    pages: ['teaching', 'experiments', 'lab-sheets', 'single-file', 'class', 'homework', 'write-a-lesson'].map(
-      manualPage,
-    ),
+    pages: ['teaching', 'lab-sheets', 'single-file', 'class', 'homework', 'write-a-lesson'].map(manualPage),
   },
   { heading: 'Testing your manifests', pages: ['drills', 'snapshots', 'images', 'real-clients'].map(manualPage) },
   { heading: 'Reference', pages: [...REFERENCE.map(manualPage), CHANGELOG] },
