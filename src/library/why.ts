@@ -1,5 +1,5 @@
 // What Why? says about the end of a saved run, with the results of its replays.
-import { Cluster } from '../cluster/cluster.ts';
+import { getHeapStatistics } from 'node:v8';
 import { parseTopology } from '../cluster/topology.ts';
 import { restOf, sentences, type Headline } from '../explain/headline/headline.ts';
 import { freshAt, headlineOf, problemOf } from '../explain/headline/index.ts';
@@ -16,28 +16,54 @@ import { pathText } from '../lib/field-path.ts';
 import { RunObserver } from '../observe/model/observer.ts';
 import { findChange } from '../proof/fields/find-change.ts';
 import { maxReplaysFor, type FieldSearch } from '../proof/fields/tested-change.ts';
+import type { Progress } from '../proof/proof.ts';
 import { prove } from '../proof/prove.ts';
-import type { ProvedRun } from '../proof/replay.ts';
+import type { Replay } from '../proof/replay.ts';
+import { TapedReplay } from '../proof/taped-replay.ts';
 import { choicesFor } from '../recording/choices.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TestedChange, WhyOptions, WhyReport } from './types.ts';
 
-export async function explainRecording(text: string, { signal, onProgress }: WhyOptions = {}): Promise<WhyReport> {
+/** Beyond this share of the heap, the first replay isn't kept for the searches, because their clusters need the room. */
+const MAX_KEPT_SHARE = 0.25;
+
+export type WhyStage = 'diagnosis' | 'cause' | 'change';
+
+export interface ExplainOptions extends WhyOptions {
+  /** Called for each virtual second that this thread replays. */
+  readonly onReplay?: (stage: WhyStage, progress: Progress) => void;
+  /** Gets the report so far, before each search. Later reports only add to it. */
+  readonly onPartial?: (report: WhyReport) => void;
+}
+
+export async function explainRecording(text: string, options: ExplainOptions = {}): Promise<WhyReport> {
+  const { signal, onProgress, onReplay, onPartial } = options;
   const recording = parseRecording(text);
   checkClusterFits(parseTopology(recording.topology));
   const checkHeap = createHeapCheck();
-  const check = (): void => {
+  const tell = (stage: WhyStage, progress: Progress): void => {
     signal?.throwIfAborted();
     checkHeap();
+    onReplay?.(stage, progress);
   };
-  const run = { ...recording, choices: await choicesFor(recording) };
-  const facts = await observe(run, recording.until, check);
-  const { world, history } = facts;
-  const headline = headlineAt(facts, recording.until);
-  const summary = sentences(headline.says, restOf(headline, recording.until));
+  const { until } = recording;
+  const inputs = recording.inputs.filter(({ at }) => at < until);
+  const { seed, epoch, topology } = recording;
+  const run = { seed, epoch, topology, inputs, choices: await choicesFor(recording) };
+  const taped = new TapedReplay(run);
+  const observer = new RunObserver();
+  await taped.record(until, observer.see.bind(observer), (now) => {
+    const heap = getHeapStatistics();
+    if (heap.used_heap_size > MAX_KEPT_SHARE * heap.heap_size_limit) taped.discard();
+    tell('diagnosis', { run: 1, without: [], now, until });
+  });
+  const { world, history } = observer;
+  const facts = { world, history, epoch };
+  const headline = headlineAt(facts, until);
+  const summary = sentences(headline.says, restOf(headline, until));
   const report = {
-    atSeconds: recording.until / SECOND,
+    atSeconds: until / SECOND,
     healthy: !headline.bad,
     summary,
     explanation: [],
@@ -52,35 +78,39 @@ export async function explainRecording(text: string, { signal, onProgress }: Why
   const blocked = missing.flatMap(({ does, blocker }) => (blocker ? `Blocked: ${does} (${blocker.text}).` : []));
   const effect = suspects.length > 0 ? (answer.effect ?? effectOf(world, history, target)) : undefined;
   const explanation = [says, ...(effect ? details.slice(0, -1) : details), ...blocked];
-  if (effect !== undefined) {
-    const proof = await prove(run, effect, { ...searchOptionsOf(effect, suspects), onProgress: check });
-    const { isProven, results } = searchResultOf(proof, suspects);
-    const marked = suspects.filter((_, index) => isProven && results[index] === 'cause');
-    causes.push(...marked.map((suspect) => ({ action: originText(suspect), proven: true })));
-  }
   const goal = goalOf(facts, target, answer);
-  const search =
-    goal &&
-    (await findChange(run, goal, ({ run: replay }) => {
-      check();
-      onProgress?.({ replay, maxReplays: maxReplaysFor(goal) });
-    }));
-  return { ...report, explanation, causes, search: search ? testedChangeOf(search) : null };
-}
-
-async function observe(run: ProvedRun, until: Micros, check: () => void): Promise<Facts> {
-  const observer = new RunObserver();
-  const topology = parseTopology(run.topology);
-  const cluster = new Cluster({
-    ...run,
-    topology,
-    onTrace: (events) => events.forEach((event) => observer.see(event)),
-  });
-  while (cluster.now < until) {
-    await cluster.runUntilTime(Math.min(until, cluster.now + SECOND));
-    check();
+  const ended = new AbortController();
+  const { trialThreads } = await import('./why-threads.ts');
+  const threads = trialThreads(AbortSignal.any([ended.signal, ...(signal ? [signal] : [])]));
+  try {
+    if (effect !== undefined) {
+      onPartial?.({ ...report, explanation, causes });
+      const proof = await prove(run, effect, {
+        ...searchOptionsOf(effect, suspects),
+        threads,
+        unchanged: taped.replay,
+        onProgress: (progress) => tell('cause', progress),
+      });
+      const { isProven, results } = searchResultOf(proof, suspects);
+      const marked = suspects.filter((_, index) => isProven && results[index] === 'cause');
+      causes.push(...marked.map((suspect) => ({ action: originText(suspect), proven: true })));
+    }
+    if (goal === undefined) return { ...report, explanation, causes };
+    onPartial?.({ ...report, explanation, causes });
+    const unchanged: Replay = (...watcher) => taped.replay(...watcher).finally(() => taped.discard());
+    const search = await findChange(run, goal, {
+      threads,
+      unchanged,
+      onProgress(progress) {
+        tell('change', progress);
+        onProgress?.({ replay: progress.run, maxReplays: maxReplaysFor(goal) });
+      },
+    });
+    return { ...report, explanation, causes, search: testedChangeOf(search) };
+  } finally {
+    // Trials that nobody asked for must not keep the process alive.
+    ended.abort();
   }
-  return { world: observer.world, history: observer.history, epoch: run.epoch };
 }
 
 function headlineAt(facts: Facts, now: Micros): Headline {

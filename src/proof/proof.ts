@@ -32,6 +32,8 @@ export interface Progress {
   readonly without: readonly string[];
   readonly now: Micros;
   readonly until: Micros;
+  /** The replay has its quiet gaps cut out. It doesn't count, so `run` is that of the last full replay. */
+  readonly isShortened?: boolean;
 }
 
 /** The actions to blame, in the order of their time. If nothing broke the scene, it was built that way. */

@@ -1,14 +1,15 @@
 import type { Micros } from '../sim/env.ts';
-import type { Input } from '../sim/session.ts';
 import { actionsOf, inputsWithout, positionOf, type Named, type UserAction } from './actions.ts';
 import { onlyEditsFiles } from './command-line.ts';
 import type { Effect } from './effect.ts';
+import { withoutGaps } from './gaps.ts';
+import { Lookahead, type SpareThreads } from './lookahead.ts';
 import { Marks } from './marks.ts';
 import { GRACE, referenceOf, resultOf, type Reference, type Result } from './measure.ts';
 import { probeOf, type Probe } from './probes.ts';
 import type { Doubt, Progress, Proof } from './proof.ts';
-import { replayWith, type ProvedRun } from './replay.ts';
-import { search, type Findings } from './search.ts';
+import { replayOf, replayWith, type ProvedRun, type Replay } from './replay.ts';
+import { MAX_TRIALS, search, type Findings } from './search.ts';
 import { Suspects } from './suspects.ts';
 
 export interface ProveOptions {
@@ -20,6 +21,21 @@ export interface ProveOptions {
   /** Earlier actions have set the scene, so every trial keeps them. */
   readonly since?: Micros | undefined;
   readonly onProgress?: (progress: Progress) => void;
+  /** Stands in for the replay of the unchanged run, unless that has inputs after the effect. */
+  readonly unchanged?: Replay;
+  readonly threads?: SpareThreads<ActionTrial> | undefined;
+}
+
+interface Setting {
+  readonly run: ProvedRun;
+  readonly effect: Effect;
+  readonly since: Micros;
+}
+
+/** It is plain data, so another thread can run it. */
+export interface ActionTrial extends Setting {
+  readonly without: readonly UserAction[];
+  readonly reference: Reference;
 }
 
 const NOTHING: Findings = { needed: [], ways: [], scene: [], isComplete: true, trials: [] };
@@ -28,7 +44,7 @@ const NOTHING: Findings = { needed: [], ways: [], scene: [], isComplete: true, t
 export async function prove(
   run: ProvedRun,
   effect: Effect,
-  { only, among, maxTrials, since = 0, onProgress }: ProveOptions = {},
+  { only, among, maxTrials = MAX_TRIALS, since = 0, onProgress, unchanged, threads }: ProveOptions = {},
 ): Promise<Proof> {
   const inputs = run.inputs.filter(({ at }) => at <= effect.at);
   const setting = { run: { ...run, inputs }, effect, since };
@@ -38,7 +54,8 @@ export async function prove(
     return (now) => onProgress?.({ ...head, now });
   };
   const suspects = new Suspects(effect);
-  const reference = await replay(setting, suspects, progress([], effect.at + GRACE));
+  const replay = unchanged && inputs.length === run.inputs.length ? unchanged : replayOf(setting.run);
+  const reference = await measure(setting, replay, [suspects], progress([], effect.at + GRACE));
   const all = actionsOf(inputs, suspects.started).filter(({ text }) => !onlyEditsFiles(text));
   const listed = among?.map((named) => all[positionOf(named, all) ?? -1]);
   const actions = all.filter(
@@ -46,24 +63,45 @@ export async function prove(
   );
   const base = { at: effect.at, actions, reference };
   if (reference === undefined) return { ...base, ...NOTHING, doubts: ['not-shown'] };
-  const without = (positions: readonly number[]): Promise<Result> => {
-    const left = positions.flatMap((position) => actions[position] ?? []);
-    const kept = inputsWithout(
-      inputs,
-      left.flatMap((action) => action.inputs),
-    );
-    return tryWith(setting, kept, reference, progress(left, reference.to));
+  const lookahead = new Lookahead(tryWithout, threads);
+  const trialOf = (positions: readonly number[]): ActionTrial => ({
+    ...setting,
+    reference,
+    without: positions.flatMap((position) => actions[position] ?? []),
+  });
+  const without = (positions: readonly number[], upcoming: readonly (readonly number[])[] = []): Promise<Result> => {
+    const trial = trialOf(positions);
+    return lookahead.run(trial, async () => upcoming.map(trialOf), progress(trial.without, reference.to));
   };
   const tried = only === undefined ? undefined : positionOf(only, actions);
   const hints = suspects.hints(actions, inputs);
-  const order = listed
-    ?.map((action) => actions.findIndex((kept) => kept === action))
-    .filter((position) => position >= 0);
+  let order = listed?.flatMap((action) => (action && actions.includes(action) ? actions.indexOf(action) : []));
+  if (order !== undefined && order.length > maxTrials) {
+    const hint = await findHint(setting, trialOf(order).without, onProgress);
+    if (hint !== undefined) order = [...new Set([actions.indexOf(hint), ...order])];
+  }
   const findings =
     tried === undefined
       ? await search({ ...hints, suspects: order ?? hints.suspects }, without, maxTrials)
       : findingsOf(tried, await without([tried]));
   return { ...base, ...findings, tried, doubts: doubtsOf(findings, reference, actions, tried) };
+}
+
+/** The first suspect that the effect needs in the run without its quiet gaps. It is worth one of the few full replays. */
+async function findHint(
+  { run, effect }: Setting,
+  suspects: readonly UserAction[],
+  onProgress: ProveOptions['onProgress'],
+): Promise<UserAction | undefined> {
+  const short = withoutGaps(run, effect.at);
+  if (short === undefined) return undefined;
+  const setting = { run: short.run, effect: { ...effect, at: short.end }, since: 0 };
+  const tell = (now: Micros) => onProgress?.({ run: 1, without: [], now, until: short.end + GRACE, isShortened: true });
+  const reference = await measure(setting, replayOf(short.run), [], tell);
+  if (reference === undefined) return undefined;
+  for (const suspect of suspects)
+    if ((await tryWithout({ ...setting, reference, without: [suspect] }, tell)).outcome === 'absent') return suspect;
+  return undefined;
 }
 
 function findingsOf(action: number, result: Result): Findings {
@@ -90,45 +128,33 @@ function doubtsOf(findings: Findings, reference: Reference, actions: readonly Us
   return doubts.flatMap(([doubt, holds]) => (holds ? [doubt] : []));
 }
 
-interface Setting {
-  readonly run: ProvedRun;
-  readonly effect: Effect;
-  readonly since: Micros;
-}
-
-async function replay(
-  setting: Setting,
-  suspects: Suspects,
-  tell: (now: Micros) => void,
+async function measure(
+  { run, effect, since }: Setting,
+  replay: Replay,
+  others: readonly Probe[],
+  onSecond: (now: Micros) => void,
 ): Promise<Reference | undefined> {
-  const { run, effect } = setting;
-  const marks = new Marks(setting.since);
-  await watch(setting, run.inputs, marks, [suspects], (now) => {
-    tell(now);
-    return now >= effect.at + GRACE || undefined;
-  });
+  const marks = new Marks(since);
+  await replay(
+    (view) => [probeOf(effect, view, marks, run.inputs), ...others],
+    (now) => {
+      onSecond(now);
+      return now >= effect.at + GRACE || undefined;
+    },
+  );
   return referenceOf(effect, marks.all);
 }
 
-function tryWith(
-  setting: Setting,
-  inputs: readonly Input[],
-  reference: Reference,
-  tell: (now: Micros) => void,
-): Promise<Result> {
-  const marks = new Marks(setting.since);
-  return watch(setting, inputs, marks, [], (now) => {
-    tell(now);
-    return resultOf(reference, marks.all, now);
-  });
-}
-
-function watch<T>(
-  { run, effect }: Setting,
-  inputs: readonly Input[],
-  marks: Marks,
-  others: readonly Probe[],
-  decide: (now: Micros) => T | undefined,
-): Promise<T> {
-  return replayWith({ ...run, inputs }, (view) => [probeOf(effect, view, marks, run.inputs), ...others], decide);
+export function tryWithout(trial: ActionTrial, onSecond?: (now: Micros) => void): Promise<Result> {
+  const { run, effect, since, without, reference } = trial;
+  const marks = new Marks(since);
+  const positions = without.flatMap((action) => action.inputs);
+  return replayWith(
+    { ...run, inputs: inputsWithout(run.inputs, positions) },
+    (view) => [probeOf(effect, view, marks, run.inputs)],
+    (now) => {
+      onSecond?.(now);
+      return resultOf(reference, marks.all, now);
+    },
+  );
 }

@@ -9,6 +9,17 @@ import type { Probe } from './probes.ts';
 
 export type ProvedRun = Pick<Recording, 'seed' | 'topology' | 'epoch' | 'inputs' | 'choices'>;
 
+/** `replayWith` for a given run. */
+export type Replay = <T>(
+  probesOf: (view: GodView) => readonly Probe[],
+  decide: (now: Micros, view: GodView) => T | undefined,
+) => Promise<T>;
+
+export const replayOf =
+  (run: ProvedRun): Replay =>
+  (probesOf, decide) =>
+    replayWith(run, probesOf, decide);
+
 /** Runs a cluster second by second until `decide` returns something. */
 export async function replayWith<T>(
   { seed, epoch, choices, inputs, topology }: ProvedRun,

@@ -26,22 +26,21 @@ export interface Hints {
   readonly readOnly: readonly number[];
 }
 
+/** Replays the run without some actions. `upcoming`: the trials that follow, whatever this one shows. */
+type Runner = (without: readonly number[], upcoming: readonly (readonly number[])[]) => Promise<Result>;
+
 export const MAX_TRIALS = 60;
 export const MAX_WAYS = 4;
 export const MAX_SUSPECTS = 8;
 
 /** Finds the actions that an effect needs. The run with all actions must show the effect. */
-export function search(
-  hints: Hints,
-  run: (without: readonly number[]) => Promise<Result>,
-  maxTrials = MAX_TRIALS,
-): Promise<Findings> {
+export function search(hints: Hints, run: Runner, maxTrials = MAX_TRIALS): Promise<Findings> {
   return new Search(hints, run, maxTrials).findings();
 }
 
 class Search {
   readonly #hints: Hints;
-  readonly #run: (without: readonly number[]) => Promise<Result>;
+  readonly #run: Runner;
   readonly #maxTrials: number;
   readonly #all: readonly number[];
   readonly #trials = new Map<string, Trial>();
@@ -49,7 +48,7 @@ class Search {
   readonly #scene: number[] = [];
   #isComplete = true;
 
-  constructor(hints: Hints, run: (without: readonly number[]) => Promise<Result>, maxTrials: number) {
+  constructor(hints: Hints, run: Runner, maxTrials: number) {
     this.#maxTrials = maxTrials;
     this.#hints = hints;
     this.#run = run;
@@ -58,9 +57,11 @@ class Search {
 
   async findings(): Promise<Findings> {
     // Each suspect leaves the whole run alone. In a smaller set, one action can hide that the real run needed another.
-    for (const suspect of this.#hints.suspects.slice(0, MAX_SUSPECTS)) {
+    const suspects = this.#hints.suspects.slice(0, MAX_SUSPECTS);
+    for (const [index, suspect] of suspects.entries()) {
       if (!this.#hasTrials()) break;
-      const result = await this.#without([suspect]);
+      const upcoming = suspects.slice(index + 1, this.#maxTrials).map((next) => [next]);
+      const result = await this.#without([suspect], upcoming);
       if (!result.isClose) this.#classify(suspect, result);
     }
     const first = await this.#way([]);
@@ -132,10 +133,10 @@ class Search {
     return this.#without(minus(this.#all, kept));
   }
 
-  async #without(actions: readonly number[]): Promise<Result> {
+  async #without(actions: readonly number[], upcoming: readonly (readonly number[])[] = []): Promise<Result> {
     if (actions.length === 0) return { outcome: 'present', amount: 0, isClose: false };
     const without = sorted(actions);
-    const trial = this.#trials.get(without.join()) ?? { ...(await this.#run(without)), without };
+    const trial = this.#trials.get(without.join()) ?? { ...(await this.#run(without, upcoming)), without };
     this.#trials.set(without.join(), trial);
     return trial;
   }

@@ -3,9 +3,12 @@ import { startsWithPath } from '../../lib/field-path.ts';
 import { shrink } from '../../lib/shrink.ts';
 import { isValid, type Candidate } from './candidates.ts';
 
+/** What the search tries next if a trial fails. */
+export type Upcoming = () => Promise<readonly (readonly Candidate[])[]>;
+
 export interface Trials {
   /** Replays the run with the changes, for just long enough to judge them. False without a replay if the budget is spent. */
-  works(changes: readonly Candidate[]): Promise<boolean>;
+  works(changes: readonly Candidate[], upcoming?: Upcoming): Promise<boolean>;
   /** Replays the whole run. */
   confirms(changes: readonly Candidate[]): Promise<boolean>;
   /** It turns off a whole probe or policy, so the search goes on to look for a better change. */
@@ -14,6 +17,7 @@ export interface Trials {
 
 const MAX_SHRINK_TRIALS = 12;
 const MAX_RESTORED_WRITES = 3;
+const MAX_UPCOMING = 8;
 
 const overlap = (a: Candidate, b: Candidate): boolean =>
   a.object === b.object && (startsWithPath(a.path, b.path) || startsWithPath(b.path, a.path));
@@ -29,10 +33,13 @@ const compatible = (changes: readonly Candidate[]): Candidate[] =>
 export async function searchFields(candidates: readonly Candidate[], trials: Trials): Promise<Candidate[] | undefined> {
   let fallback: Candidate[] | undefined;
   const blunt = new Set<Candidate>();
-  for (const planned of plan(candidates))
+  const groupOf = (planned: readonly Candidate[]) => compatible(planned.filter((change) => !blunt.has(change)));
+  const groups = plan(candidates);
+  for (const [index, planned] of groups.entries())
     for (;;) {
-      const group = compatible(planned.filter((change) => !blunt.has(change)));
-      if (group.length === 0 || !(await trials.works(group))) break;
+      const group = groupOf(planned);
+      const upcoming = async () => groups.slice(index + 1, index + 1 + MAX_UPCOMING).map(groupOf);
+      if (group.length === 0 || !(await trials.works(group, upcoming))) break;
       const changes = await narrowed(await fewest(group, trials), candidates, trials);
       const rough = changes.filter((change) => trials.isBlunt(change));
       if (rough.length === 0 && (await trials.confirms(changes))) return changes;
@@ -66,7 +73,19 @@ function plan(candidates: readonly Candidate[]): Candidate[][] {
 async function fewest(group: readonly Candidate[], trials: Trials): Promise<Candidate[]> {
   const list = group.toReversed();
   const picked = (kept: readonly number[]): Candidate[] => list.filter((_, index) => kept.includes(index));
-  const works = async (kept: readonly number[]) => kept.length > 0 && trials.works(picked(kept));
+  const results: boolean[] = [];
+  // Shrinks the list again with the results so far, as if every further trial failed.
+  const upcoming: Upcoming = async () => {
+    const groups: Candidate[][] = [];
+    const guess = async (kept: readonly number[]) => results[groups.push(picked(kept)) - 1] ?? false;
+    await shrink(list.length, guess, MAX_SHRINK_TRIALS);
+    return groups.slice(results.length + 1);
+  };
+  const works = async (kept: readonly number[]): Promise<boolean> => {
+    const result = kept.length > 0 && (await trials.works(picked(kept), upcoming));
+    results.push(result);
+    return result;
+  };
   return picked(await shrink(list.length, works, MAX_SHRINK_TRIALS)).reverse();
 }
 
@@ -75,10 +94,9 @@ async function narrowed(found: readonly Candidate[], all: readonly Candidate[], 
   for (const [index, change] of found.entries()) {
     if (change.action !== 'remove') continue;
     const repairs = all.filter((other) => other.action !== 'remove' && overlap(other, change));
-    for (const smaller of [...repairs, ...change.parts]) {
-      const changes = found.with(index, smaller);
-      if (await trials.works(changes)) return narrowed(changes, all, trials);
-    }
+    const options = [...repairs, ...change.parts].map((smaller) => found.with(index, smaller));
+    for (const [tried, changes] of options.entries())
+      if (await trials.works(changes, async () => options.slice(tried + 1))) return narrowed(changes, all, trials);
   }
   return [...found];
 }

@@ -3,6 +3,7 @@ import type { FieldEdit } from '../../api/field-edit.ts';
 import type { Json } from '../../lib/json.ts';
 import { MINUTE, type Micros } from '../../sim/env.ts';
 import type { Input } from '../../sim/session.ts';
+import type { ProvedRun } from '../replay.ts';
 import type { Goal } from './goal.ts';
 import type { Safeguard } from './safeguards.ts';
 import type { SourceLine } from './source-line.ts';
@@ -40,6 +41,7 @@ export interface FieldSearch {
   readonly until: Micros;
   /** Other objects that work only with the changes. */
   readonly cured: readonly ObjectName[];
+  /** Replays without the quiet gaps aren't counted, here or in `tried`. */
   readonly replays: number;
   /** The objects whose fields were tried, each with the number of these fields. */
   readonly tried: readonly (ObjectName & { readonly fields: number })[];
@@ -47,11 +49,17 @@ export interface FieldSearch {
 
 const MAX_REPLAYS = 40;
 const MAX_REPLAYED = 200 * MINUTE;
-const MIN_REPLAYS = 4;
+/** The unchanged run, a hint that the full run contradicts, two trials and their confirmation. */
+const MIN_REPLAYS = 5;
 
 /** Every replay starts from the beginning, so a longer run gets fewer. */
 export const maxReplaysFor = ({ at }: Goal): number =>
   Math.max(MIN_REPLAYS, Math.min(MAX_REPLAYS, Math.floor(MAX_REPLAYED / at)));
+
+export const withEditsInput = (run: ProvedRun, edits: readonly FieldEdit[]): ProvedRun => ({
+  ...run,
+  inputs: [editsInput(run.inputs, edits), ...run.inputs],
+});
 
 /** The input that makes the laptop apply the edits. It comes before all others. */
 export function editsInput(inputs: readonly Input[], edits: readonly FieldEdit[]): Input {

@@ -71,6 +71,9 @@ export function backgroundSearch<Result>(): (request: Request<Result>) => Search
   };
 }
 
+const progressText = (progress: Progress | undefined, maxReplays: number): string =>
+  progress?.isShortened ? 'Replay without the quiet gaps' : `Replay ${progress?.run ?? 1} of at most ${maxReplays}`;
+
 /** Shows the progress of a search, or offers to start it. */
 export function SearchControls(props: {
   readonly search: Search<unknown>;
@@ -83,7 +86,7 @@ export function SearchControls(props: {
   // One button starts and stops the search, so that it keeps the focus.
   return (
     <header>
-      {isRunning && `Replay ${status.progress?.run ?? 1} of at most ${props.maxReplays}`}
+      {isRunning && progressText(status.progress, props.maxReplays)}
       {isRunning && (
         <progress aria-label="replay" value={status.progress?.now ?? 0} max={status.progress?.until ?? 1} />
       )}

@@ -33,5 +33,5 @@ export async function proveInWorker(
 }
 
 export async function findChangeInWorker(recording: Recording, goal: Goal, listener: Listener): Promise<FieldSearch> {
-  return findChange({ ...recording, choices: await choicesFor(recording) }, goal, throttled(listener));
+  return findChange({ ...recording, choices: await choicesFor(recording) }, goal, { onProgress: throttled(listener) });
 }
