@@ -16,6 +16,7 @@ import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs'
 import { experiment } from './bench/experiment.mjs';
 import { visits } from './bench/visits.mjs';
 import { branches, skip } from './bench/waiting.mjs';
+import { why } from './bench/why.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
 
 const RUNS = Number(process.env['RUNS'] ?? 3);
@@ -39,6 +40,7 @@ const parts = {
   nodes: { measure: kernel('nodes'), once: true },
   'most-nodes': { measure: kernel('most-nodes'), once: true },
   'most-pods': { measure: kernel('most-pods'), once: true },
+  why: { measure: why, once: true },
   helm: { measure: helm },
   lab: { measure: lab },
   door: { measure: gateway, beside: etcd },
