@@ -1,5 +1,4 @@
 // What Why? says about the end of a saved run, with the results of its replays.
-import { getHeapStatistics } from 'node:v8';
 import { parseTopology } from '../cluster/topology.ts';
 import { restOf, sentences, type Headline } from '../explain/headline/headline.ts';
 import { freshAt, headlineOf, problemOf } from '../explain/headline/index.ts';
@@ -25,9 +24,6 @@ import { parseRecording } from '../recording/recording.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TestedChange, WhyOptions, WhyReport } from './types.ts';
 
-/** Beyond this share of the heap, the first replay isn't kept for the searches, because their clusters need the room. */
-const MAX_KEPT_SHARE = 0.25;
-
 export type WhyStage = 'diagnosis' | 'cause' | 'change';
 
 export interface ExplainOptions extends WhyOptions {
@@ -41,23 +37,27 @@ export async function explainRecording(text: string, options: ExplainOptions = {
   const { signal, onProgress, onReplay, onPartial } = options;
   const recording = parseRecording(text);
   checkClusterFits(parseTopology(recording.topology));
-  const checkHeap = createHeapCheck();
-  const tell = (stage: WhyStage, progress: Progress): void => {
-    signal?.throwIfAborted();
-    checkHeap();
-    onReplay?.(stage, progress);
-  };
   const { until } = recording;
   const inputs = recording.inputs.filter(({ at }) => at < until);
   const { seed, epoch, topology } = recording;
   const run = { seed, epoch, topology, inputs, choices: await choicesFor(recording) };
   const taped = new TapedReplay(run);
+  const checkHeap = createHeapCheck();
+  const tell = (stage: WhyStage, progress: Progress): void => {
+    signal?.throwIfAborted();
+    try {
+      checkHeap();
+    } catch {
+      // The tape only saves time, so it makes room before the search gives up.
+      taped.discard();
+      checkHeap();
+    }
+    onReplay?.(stage, progress);
+  };
   const observer = new RunObserver();
-  await taped.record(until, observer.see.bind(observer), (now) => {
-    const heap = getHeapStatistics();
-    if (heap.used_heap_size > MAX_KEPT_SHARE * heap.heap_size_limit) taped.discard();
-    tell('diagnosis', { run: 1, without: [], now, until });
-  });
+  await taped.record(until, observer.see.bind(observer), (now) =>
+    tell('diagnosis', { run: 1, without: [], now, until }),
+  );
   const { world, history } = observer;
   const facts = { world, history, epoch };
   const headline = headlineAt(facts, until);

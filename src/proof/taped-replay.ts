@@ -6,7 +6,7 @@ import { GodView } from '../observe/god-view.ts';
 import { STORE_NOTES } from '../observe/store/store.ts';
 import { SECOND, type Micros } from '../sim/env.ts';
 import type { TraceEvent } from '../sim/trace.ts';
-import { CALLS } from './fields/goal.ts';
+import { CALLS, isFailedCall } from './fields/goal.ts';
 import { withEditsInput } from './fields/tested-change.ts';
 import { replayWith, type ProvedRun, type Replay } from './replay.ts';
 
@@ -19,15 +19,22 @@ const TAPED: ReadonlySet<string> = new Set([
 
 const typeOf = (event: TraceEvent): string => (event.kind === 'note' ? event.note.type : event.kind);
 
-/** Most records are packets, and a probe reads only the status of a Pod's response. */
-const isTaped = (event: TraceEvent): boolean =>
-  event.kind === 'packet' ? event.protocol === 'pod' && event.label?.status !== undefined : TAPED.has(typeOf(event));
+/** Heavy traffic would fill the heap, at about 1 KB a record. */
+const MAX_RECORDS = 500_000;
+
+/** Most records are about packets and connections, and probes read few of them. */
+function isTaped(event: TraceEvent): boolean {
+  if (event.kind === 'packet') return event.protocol === 'pod' && event.label?.status !== undefined;
+  if (event.kind === 'connection') return event.state === 'open' || isFailedCall(event);
+  return TAPED.has(typeOf(event));
+}
 
 export class TapedReplay {
   readonly #run: ProvedRun;
   #cluster: Cluster | undefined;
   /** The batches of records, by virtual second. Undefined: they have been discarded. */
   #tape: TraceEvent[][][] | undefined = [];
+  #records = 0;
   #see: ((event: TraceEvent) => void) | undefined;
 
   constructor(run: ProvedRun) {
@@ -42,6 +49,7 @@ export class TapedReplay {
     while (cluster.now < until) {
       this.#tape?.push([]);
       await cluster.runUntilTime(Math.min(until, cluster.now + SECOND));
+      if (this.#records > MAX_RECORDS) this.discard();
       onSecond(cluster.now);
     }
     this.#see = undefined;
@@ -50,6 +58,7 @@ export class TapedReplay {
   #keep(events: readonly TraceEvent[]): void {
     if (this.#see) for (const event of events) this.#see(event);
     const batch = events.filter(isTaped);
+    this.#records += batch.length;
     if (batch.length > 0) this.#tape?.at(-1)?.push(batch);
   }
 
