@@ -92,13 +92,14 @@ class Session {
 
   /** Undefined: Ctrl-C. */
   async #prompt(prompt: Pick<Prompt, 'text' | 'continues'>): Promise<Typed | undefined> {
-    const { task } = this.#shell;
+    const { task, jobs } = this.#shell;
     const input = this.#terminal.foreground(() => task.interrupt());
     this.#terminal.report({
       kind: 'prompt',
       ...prompt,
       place: placeOf(this.#shell, this.#outermost === undefined),
       ...this.#nested,
+      ...(jobs.all().some((job) => !jobs.hasEnded(job)) && { hasJobs: true }),
     });
     try {
       return await task.wait(input.next());

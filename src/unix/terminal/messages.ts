@@ -30,6 +30,8 @@ export interface Prompt {
   readonly nested?: true;
   /** The command so far is incomplete. */
   readonly continues?: true;
+  /** A command is running in the background. */
+  readonly hasJobs?: true;
 }
 
 /** Something that only the page can do, such as opening an editor. Terminals pass it on unread. */
