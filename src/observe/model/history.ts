@@ -138,6 +138,7 @@ export interface ApiRequest {
 }
 
 export const WRITE_BUCKET: Micros = 500_000;
+export const MAX_MESSAGES = 30_000;
 const KEPT_CAUSES = 40_000;
 const KEPT_SCHEDULES = 5_000;
 const KEPT_PER_KEY = 60;
@@ -163,7 +164,7 @@ export function createHistory(): History {
     autoscalings: new Map(),
     chains: createChains(),
     outputs: new Map(),
-    messages: createRing(30_000),
+    messages: createRing(MAX_MESSAGES),
     sentVisits: createRing(MAX_VISITS),
     answers: createRing(MAX_VISITS),
     routings: createRing(2_000),

@@ -42,7 +42,7 @@ const MAX_PACKETS = 6_000;
 const MAX_RECONCILES = 100;
 const MAX_REQUESTS = 500;
 /** Longer than two election time-outs. */
-const BEFORE_ELECTION: Micros = 5 * SECOND;
+export const BEFORE_ELECTION: Micros = 5 * SECOND;
 
 export function createKeptRecords(): KeptRecords {
   return {

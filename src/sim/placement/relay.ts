@@ -36,7 +36,7 @@ export interface RelayPlacement extends Placement {
 
 /** The workers are stopped if their backlog exceeds this size, or if the run has been fast-forwarding for longer than MAX_HURRY. */
 const MAX_BACKLOG_BYTES = 96_000_000;
-const MAX_HURRY: Micros = 10 * MINUTE;
+export const MAX_HURRY: Micros = 10 * MINUTE;
 /** About two seconds of a typical idle run. Smaller batches have more overhead, and a larger one would block the thread for too long. */
 const BATCH_WINDOWS = 300;
 /** If the thread falls this many steps behind, the workers are leaving it no time, so the computer is too busy for workers. */
