@@ -77,7 +77,7 @@ export const autosavesOf = (page: Page): Promise<string[]> =>
         opening.onupgradeneeded = () => opening.transaction?.abort();
         opening.onerror = () => (opening.error?.name === 'AbortError' ? resolve([]) : reject(opening.error));
         opening.onsuccess = () => {
-          const reading = opening.result.transaction('runs').objectStore('runs').getAll();
+          const reading = opening.result.transaction('runs').objectStore('runs').index('savedAt').getAll();
           reading.onsuccess = () => resolve(reading.result.map((one) => JSON.stringify(one)));
         };
       }),

@@ -119,7 +119,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** The folders of `ui/`, from the lowest to the highest. `ui/README.md` explains them. */
 const PAGE_FOLDERS = `base stores selectors session widgets commands
   share saved-work files snapshot help glossary editor terminal drill examples monkey mystery palette builder follow pile machines apps calls dashboard space-time records timeline charts browser etcd-log
-  proof branches aftermath headline inside why inspector lessons experiment what-if tour homework lab-start exam scorm single-file class frame embed`.split(
+  proof branches aftermath headline rest inside why inspector lessons experiment what-if tour homework lab-start exam scorm single-file class frame embed`.split(
   /\s+/,
 );
 

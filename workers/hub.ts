@@ -10,7 +10,7 @@ import { parseRecording } from '../src/recording/recording.ts';
 import { createSession } from '../src/sim/hub.ts';
 import { createInThread } from '../src/sim/placement/in-thread.ts';
 import { createPool } from '../src/sim/placement/pool.ts';
-import { createRelay, type RelayPlacement } from '../src/sim/placement/relay.ts';
+import { createRelay, MAX_HURRY, type RelayPlacement } from '../src/sim/placement/relay.ts';
 import { createSharedPorts } from '../src/sim/placement/shared-ports.ts';
 import { createSpares, type Spares } from '../src/sim/placement/spares.ts';
 import { tapOutput } from '../src/sim/placement/tap.ts';
@@ -28,6 +28,7 @@ import type { GatewayLinkState } from '../src/ui/session/gateway.ts';
 import { BATCH, type HubRun, type HubWorker } from '../src/ui/session/hub.ts';
 import { hasModuleWorkers } from '../src/ui/session/module-workers.ts';
 import { isLarge } from '../src/ui/session/placement.ts';
+import { createThinning } from '../src/ui/session/thinning.ts';
 import type { Replayer } from '../src/ui/session/replay-pool.ts';
 
 type Start = (name: string) => Worker;
@@ -132,7 +133,7 @@ const hub: HubWorker = {
         inThread: () => createInThread(programs),
         inWorkers: isLarge(topology) || topology.nodes === 'light' ? pool : dedicated,
         rerun: (other) => session.rerun(other),
-        keepsBoot: options.unobserved !== true,
+        keepsBoot: options.unobserved !== true && (recording?.until ?? 0) < MAX_HURRY,
         listener: (workers) => report({ workers }),
       });
       relay.allowWorkers(allowsWorkers ?? options.placement === 'workers');
@@ -148,6 +149,7 @@ const hub: HubWorker = {
     const machines = (restoring?.provisionRestored ?? provision)(topology, seed, epoch);
     const flow = createFlowControl(watch);
     const choices: (readonly [string, string])[] = [];
+    let until = options.unobserved === true ? undefined : recording?.until;
     const session: HubSession = createSession({
       seed,
       epoch,
@@ -157,7 +159,7 @@ const hub: HubWorker = {
       inputs,
       choices: recorded,
       onChoice: (subject, value) => choices.push([subject, value]),
-      until: options.unobserved === true ? undefined : recording?.until,
+      until,
       onInput: (input) => report({ input }),
       congestion: flow.congestion,
     });
@@ -173,12 +175,13 @@ const hub: HubWorker = {
     };
     const observe = async (): Promise<void> => {
       if (relay !== undefined) report({ workers: relay.state });
+      const send = createThinning(() => until ?? 0, flow.send);
       await session.observe((batch, status) => {
         const files = changedFiles();
         if (files.size > 0) report({ files });
         if (choices.length > 0) report({ choices: choices.splice(0) });
         if (status.running) reportFootprint();
-        flow.send(batch, status);
+        send(batch, status);
       }, BATCH);
     };
     const closeGateway = async (): Promise<void> => {
@@ -197,7 +200,10 @@ const hub: HubWorker = {
       closeGateway,
       schedule: async (more) => session.schedule(more),
       inject: async (action) => session.inject(action),
-      endReplay: () => session.endReplay(),
+      endReplay() {
+        until = undefined;
+        return session.endReplay();
+      },
       async openGateway(offer, tell) {
         if (!topology.door || options.refusesClients === true) {
           link?.leave();
@@ -230,6 +236,9 @@ const hub: HubWorker = {
   },
   async takeGateway() {
     link?.take();
+  },
+  async leaveGateway() {
+    link?.leave();
   },
 };
 

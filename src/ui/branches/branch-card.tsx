@@ -11,7 +11,7 @@ const NOTE_TIMEOUT = 8_000;
 
 /** The wait for a replay has been long enough to show it. */
 export function useIsWaiting(): boolean {
-  const done = useRunState((state) => state.arriving?.done);
+  const done = useRunState((state) => (state.isRestoring ? undefined : state.arriving?.done));
   const [slow, setSlow] = useState<unknown>();
   useEffect(() => {
     const timer = setTimeout(setSlow, SHORT_WAIT, done);

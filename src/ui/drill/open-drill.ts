@@ -10,6 +10,7 @@ import { unsealDrill } from './stored-manifests.ts';
 import { useDrill, type DrillHost } from './drill-store.ts';
 import { keepDrills } from './kept-drills.ts';
 import { SAMPLE_SHOP } from './sample-shop.ts';
+import { classRole } from '../base/class-role.ts';
 
 /** Without an input, it shows the last drill, or asks for manifests. */
 export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): void {
@@ -18,7 +19,7 @@ export function openDrill(page: Page, input?: DrillInput, host?: DrillHost): voi
   watched?.leave();
   useDrill.setState({ isOpen: true, showsTrials: false, clusterVersion: () => clusterVersion(page) });
   // In a class, an address with a value would take a student out of the teacher's run.
-  markAddress(document.querySelector('meta[name="kubarium-class"]') === null);
+  markAddress(classRole() === undefined);
   if (!isOpen) void restRun(page);
   if (input === undefined) return;
   drillManifests(input, { host });

@@ -167,20 +167,15 @@ function useCustomKinds(): void {
   useEffect(() => setCustomKinds(definitions), [definitions]);
 }
 
-/** By the run's view, which its branches share. The page can show another run for a while, such as one of a drill. */
-const lastFiles = new WeakMap<object, { readonly file: string; readonly request: object | undefined }>();
-
 /** The user chooses the file, and so do other panels. The editor starts with a draft, if there is one. */
 function useOpenFile(): readonly [string, (file: string) => void] {
-  const { work, view: viewStore } = useRun();
-  const request = useView((view) => view.fileRequest);
-  const [chosen, setChosen] = useState(() => {
-    const draft = [...work.state.getState().drafts.keys()].findLast((path) => !path.startsWith('/'));
-    return lastFiles.get(viewStore) ?? { file: draft ?? 'web.yaml', request: undefined };
-  });
-  if (request !== undefined && request !== chosen.request) setChosen({ file: request.file, request });
-  useEffect(() => void lastFiles.set(viewStore, chosen), [viewStore, chosen]);
-  return [chosen.file, (file) => setChosen({ file, request })];
+  const { work } = useRun();
+  const set = useView((view) => view.set);
+  const chosen = useView((view) => view.fileRequest?.file);
+  const file =
+    chosen ?? [...work.state.getState().drafts.keys()].findLast((path) => !path.startsWith('/')) ?? 'web.yaml';
+  useEffect(() => void (chosen ?? set({ fileRequest: { file } })), [chosen, file, set]);
+  return [file, (next) => set({ fileRequest: { file: next } })];
 }
 
 /** Warns if the object of a `kubectl edit` changes meanwhile. */

@@ -1,9 +1,7 @@
 import type { ReactNode } from 'react';
 import { useAutosave } from '../session/autosave.ts';
+import { continueRun } from '../session/continue-run.ts';
 import { RECENT_RUNS } from '../session/disposable-runs.ts';
-import { openRecording } from '../session/open-recording.ts';
-import { optionsOf } from '../session/options.ts';
-import type { Page } from '../session/page.ts';
 import type { SavedRun } from '../session/saved-run.ts';
 import { retireRun, unsaved } from '../session/saved-runs.ts';
 import { usePage, useRun } from '../session/use-run.ts';
@@ -14,18 +12,6 @@ import { OfflineChoice } from '../saved-work/offline-choice.tsx';
 import { DELETION, usePersistence } from '../saved-work/persistence.tsx';
 import { ownFiles, RunDownloads, RunSummary, useSavedRuns } from '../saved-work/saved-work.tsx';
 import { writeFiles } from './user-files.ts';
-
-/** Replays a saved run. The editor has its files at once. */
-export function continueRun(page: Page, { id, savedAt, isOwn, origin, recording, files, drafts }: SavedRun): void {
-  const earlier = { files, drafts, isOwn, origin, saved: { id, savedAt } };
-  if (typeof recording !== 'string') {
-    void openRecording(page, recording, earlier);
-    if (recording.view?.['browser'] === true) page.state.getState().run?.view.getState().set({ browser: true });
-    return;
-  }
-  const note = `The run can't be replayed, but its files were copied to this new cluster. ${recording}`;
-  void page.open(optionsOf(1, {}, page.hasGateway), { ...earlier, note });
-}
 
 export function SavedRunsDialog(): ReactNode {
   const run = useRun();
@@ -74,7 +60,7 @@ function SavedRow({ saved, isShown }: { readonly saved: SavedRun; readonly isSho
       <RunSummary saved={saved} />
       <div className={css.buttons}>
         {!isShown && (
-          <button type="button" className={app.button} onClick={() => continueRun(page, saved)}>
+          <button type="button" className={app.button} onClick={() => void continueRun(page, saved)}>
             Continue
           </button>
         )}

@@ -11,6 +11,7 @@ import { DrillLayer } from '../drill/drill-layer.tsx';
 import { useDrill } from '../drill/drill-store.ts';
 import { declineOffer, startAutosave, useAutosave } from '../session/autosave.ts';
 import { recordingOfAll } from '../session/branches/branch.ts';
+import { continueRun } from '../session/continue-run.ts';
 import { isLongBoot, optionsOfRecording } from '../session/options.ts';
 import { usePage, useRun, useRunState, useTrace, useView } from '../session/use-run.ts';
 import { DifferenceCard, InvitationCard } from '../share/replay-cards.tsx';
@@ -22,6 +23,7 @@ import type { Picked } from '../files/user-files.ts';
 import { GradesCard } from '../homework/grades-card.tsx';
 import { HandInCard, PlatformCard } from '../homework/platform-status.tsx';
 import { MonkeyLayer } from '../monkey/monkey-layer.tsx';
+import { RestCard } from '../rest/rest-card.tsx';
 import css from '../widgets/keeping.module.css';
 import { Notices } from '../widgets/notice-area.tsx';
 import { DownloadConsent } from '../terminal/download-consent.tsx';
@@ -30,7 +32,7 @@ import { useBookmark } from '../saved-work/bookmark.ts';
 import { OfflineCard } from '../saved-work/offline-choice.tsx';
 import { keepForOffline, useOffline } from '../saved-work/offline.ts';
 import { askToPersist, PersistenceCard, watchWork } from '../saved-work/persistence.tsx';
-import { continueRun, SavedRunsDialog } from '../files/saved-runs-dialog.tsx';
+import { SavedRunsDialog } from '../files/saved-runs-dialog.tsx';
 import { downloadFiles, RunSummary } from '../saved-work/saved-work.tsx';
 import { singleFile } from '../base/single-file.ts';
 import { BootCard } from './boot-card.tsx';
@@ -56,7 +58,7 @@ export function Keeping(): ReactNode {
   const dialog = useView((view) => view.dialog);
   // The editor stores the draft of a lesson.
   useEffect(() => void (dialog === 'lesson-editor' && askToPersist()), [dialog]);
-  const replaying = useRunState((state) => state.replaying && state.failure === undefined);
+  const replaying = useRunState((state) => state.replaying && !state.isRestoring && state.failure === undefined);
   const hangs = useRunState((state) => state.hangs === true);
   useEffect(() => {
     const showsOffline = (state: string, before: string): void => {
@@ -80,6 +82,7 @@ export function Keeping(): ReactNode {
         {hangs ? <HangCard /> : replaying && <ReplayCard />}
         {started && isLongBoot(run.options) && run.options.recording === undefined && <BootCard started={started} />}
         <BranchCard />
+        <RestCard />
         <PersistenceCard />
         <OfflineCard />
       </Notices>
@@ -116,7 +119,7 @@ function ContinueCard(): ReactNode {
     const { epoch, view } = typeof offer.recording === 'string' ? {} : offer.recording;
     // A lesson's cluster comes back with its lesson. The builder's recording restores its own.
     const needsLesson = epoch !== undefined && epoch === lessonEpoch && view?.['builderStart'] === undefined;
-    if (!needsLesson) continueRun(page, offer);
+    if (!needsLesson) void continueRun(page, offer);
     else void import('../lessons/open-lesson.ts').then(({ openBookmark }) => openBookmark(page));
   };
   return (

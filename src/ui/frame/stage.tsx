@@ -1,5 +1,6 @@
 import { useRef, type ReactNode } from 'react';
 import { Boundary, late } from '../widgets/boundary.tsx';
+import { NeedsHistory } from '../widgets/needs-history.tsx';
 import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useHidesCluster } from '../stores/guide.ts';
 import { useHasAftermath } from '../aftermath/use-aftermath.ts';
@@ -39,7 +40,13 @@ export function Stage({
   ];
   const drawing = useView((view) => view.drawing);
   const picture = drawing ? <TourDrawing drawing={drawing} /> : map;
-  const content = inside ? <Cutaway name={inside} /> : picture;
+  const content = inside ? (
+    <NeedsHistory>
+      <Cutaway name={inside} />
+    </NeedsHistory>
+  ) : (
+    picture
+  );
   const hasCluster = useRunState((state) => state.hasCluster);
   const hasContainers = useTrace(({ model }) => model.world.laptopContainers.length > 0);
   const showsContainers = hasContainers && (!hasCluster || (mode === 'machines' && content === map));
@@ -64,7 +71,9 @@ export function Stage({
       {mystery !== undefined && !isAskedBelow && (
         <div className={css.mystery}>
           <Boundary part="The mystery">
-            <MysteryPanel key={mystery.at} fault={mystery} />
+            <NeedsHistory>
+              <MysteryPanel key={mystery.at} fault={mystery} />
+            </NeedsHistory>
           </Boundary>
         </div>
       )}
@@ -78,7 +87,9 @@ export function Stage({
       )}
       {hasAftermath && (
         <Boundary part="The list of workloads" area="aside">
-          <AftermathPanel />
+          <NeedsHistory>
+            <AftermathPanel />
+          </NeedsHistory>
         </Boundary>
       )}
     </div>

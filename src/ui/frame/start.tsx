@@ -9,6 +9,7 @@ import type { Hub } from '../session/hub.ts';
 import { messageOf, tell } from '../session/messages.ts';
 import { openExample } from '../examples/open-example.ts';
 import { useMysteryVeil } from '../mystery/current.ts';
+import { ownRun } from '../session/own-run.ts';
 import { createPage, type Page } from '../session/page.ts';
 import { isLoadError, reportUnexpected } from '../session/problems.ts';
 import { PageContext, RunContext, useRunState } from '../session/use-run.ts';
@@ -21,6 +22,7 @@ import { Toast } from './notices.tsx';
 import { renderPage } from '../widgets/render-page.tsx';
 import { downloadRun, saveRun } from '../saved-work/rescue.ts';
 import { optionsFromUrl } from '../share/share-link.ts';
+import { classRole } from '../base/class-role.ts';
 import { startTheme } from '../base/theme.ts';
 import { singleFile } from '../base/single-file.ts';
 
@@ -89,13 +91,13 @@ export function MemoryNotice({ isOwnRun }: { readonly isOwnRun: boolean }): Reac
 /** A link that the user pastes into the address bar of this tab changes only the hash. */
 function followAddress(page: Page): void {
   const open = (): Promise<void> => openAddress(page);
-  const role = document.querySelector('meta[name="kubarium-class"]')?.getAttribute('content');
+  const role = classRole();
   const contents = singleFile?.contents;
   if (contents)
     void import('../single-file/open-contents.ts').then(({ startWithContents }) =>
       startWithContents(page, contents, open),
     );
-  else if (!role) void open();
+  else if (!role) void continueAfterReload(page).then((hasContinued) => (hasContinued ? undefined : open()));
   // Without the class's code, the page works alone.
   else void import('../class/start-class.tsx').then(({ startClass }) => startClass(page, role, open), open);
   addEventListener('hashchange', ({ oldURL }) => {
@@ -106,6 +108,15 @@ function followAddress(page: Page): void {
 
 const wasReloaded = (): boolean =>
   performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
+
+/** These addresses bring their own work back. */
+const KEEPS_ITS_WORK = /[#&](?:lesson|build|assignment|homework|exam|experiment|tour|drill)\b/;
+
+async function continueAfterReload(page: Page): Promise<boolean> {
+  if (!wasReloaded() || ownRun() === undefined || KEEPS_ITS_WORK.test(location.hash)) return false;
+  // If its code doesn't load, the address opens as usual.
+  return import('../session/continue-run.ts').then(({ continueOwnRun }) => continueOwnRun(page)).catch(() => false);
+}
 
 async function openAddress(page: Page, previousUrl?: string): Promise<void> {
   try {

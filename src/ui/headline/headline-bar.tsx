@@ -12,6 +12,7 @@ import { useSpoken } from './use-spoken.ts';
 import { useHasTriedOpening } from '../examples/opening.ts';
 import { HealAllButton, ProveButton, SkipButton, WhyButton } from './buttons.tsx';
 import { FittedText } from './fitted-text.tsx';
+import { RestoringBar } from './restoring-bar.tsx';
 import { useAftermathHeadline } from '../aftermath/use-aftermath.ts';
 import { useMystery } from '../mystery/current.ts';
 import { useAsksInStatusLine } from '../mystery/place.ts';
@@ -44,7 +45,11 @@ interface Props {
 }
 
 /** The status line under the map. Its height and its buttons stay the same, whatever it says. */
-export function HeadlineBar({ children, canInvite = false, tools }: Props): ReactNode {
+export function HeadlineBar(props: Props): ReactNode {
+  return useRunState((state) => state.isRestoring) ? <RestoringBar /> : <StatusLine {...props} />;
+}
+
+function StatusLine({ children, canInvite = false, tools }: Props): ReactNode {
   const { headline, moment, read } = useHeadline();
   const hidesFaults = useVeil() === 'exercise';
   const outcome = useOutcome(moment, useHasTriedOpening() && canInvite && !hidesFaults);

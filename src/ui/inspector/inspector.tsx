@@ -24,6 +24,7 @@ import { Load } from './load.tsx';
 import { Simulation } from './simulation.tsx';
 import { BeliefTab, EventsTab, LogsTab, RulesTab } from './tabs.tsx';
 import css from '../widgets/details.module.css';
+import { NeedsHistory } from '../widgets/needs-history.tsx';
 import { Unveiled } from '../widgets/unveiled.tsx';
 
 const Actions = late(async () => (await import('./actions.tsx')).Actions);
@@ -133,6 +134,7 @@ function Details({ subject }: { readonly subject: Subject }): ReactNode {
   // A user who came with a question needs the room for its answer.
   const isAsked = useView(({ asked }) => asked?.isDirect === true && asked.about === (selected && targetId(selected)));
   const tab = hasTab(wanted, subject) ? wanted : 'why';
+  const body = <Tab tab={tab} subject={subject} />;
   const purpose = purposeOf(subject.target, machines, subject.involved?.kind);
   return (
     <>
@@ -164,7 +166,7 @@ function Details({ subject }: { readonly subject: Subject }): ReactNode {
       {/* The key gives each selection its own folds, buttons and scroll position. */}
       <div key={targetId(subject.target)} className={css.body} role="tabpanel" tabIndex={0} aria-label={tab}>
         <Boundary key={tab} part="This tab">
-          <Tab tab={tab} subject={subject} />
+          {tab === 'yaml' ? body : <NeedsHistory>{body}</NeedsHistory>}
         </Boundary>
       </div>
     </>

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import type { FaultSpan } from '../../observe/model/spans.ts';
-import { useTrace, useView } from '../session/use-run.ts';
+import { useRunState, useTrace, useView } from '../session/use-run.ts';
 import { useVeil } from '../stores/guide.ts';
 import { Boundary, inCard, late } from '../widgets/boundary.tsx';
 
@@ -15,7 +15,8 @@ export function MonkeyLayer(): ReactNode {
     return last?.until === undefined ? undefined : last;
   });
   const [closedAt, setClosedAt] = useState<FaultSpan['at']>();
-  const showsSummary = useVeil() !== 'exercise' && stopped !== undefined && stopped.at !== closedAt;
+  const isRestoring = useRunState((state) => state.isRestoring);
+  const showsSummary = useVeil() !== 'exercise' && !isRestoring && stopped !== undefined && stopped.at !== closedAt;
   return (
     <Boundary part="The chaos monkey" frame={inCard}>
       {isOpen && <MonkeyDialog />}

@@ -1,23 +1,34 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { create } from 'zustand';
+import type { Micros } from '../../sim/env.ts';
 import type { Recording } from '../../sim/session.ts';
-import { storageName } from '../base/remembered.ts';
 import { singleFile } from '../base/single-file.ts';
+import { useGuide } from '../stores/guide.ts';
 import { recordingOfAll } from './branches/branch.ts';
 import { branchesOf, type BranchesState } from './branches/branches.ts';
 import { messageOf } from './messages.ts';
+import { ownRun } from './own-run.ts';
 import type { Page } from './page.ts';
 import type { Run } from './run.ts';
+import { newsOf, pictureOf } from './saved-picture.ts';
 import { AUTOSAVE_FORMAT, type SavedRun, type StoredRun } from './saved-run.ts';
-import { deleteOldRuns, listSavedRuns, retireRun, storeRun, unsaved } from './saved-runs.ts';
+import {
+  deleteOldRuns,
+  deletePictures,
+  listSavedRuns,
+  retireRun,
+  storePicture,
+  storeRun,
+  unsaved,
+} from './saved-runs.ts';
 
 /** Milliseconds between two saves: after a change of the user, and while only time passes. */
 const AFTER_CHANGE = 300;
 const WHILE_RUNNING = 5_000;
 /** Each save of a snapshot can write megabytes. */
 const WHILE_SNAPSHOT_RUNS = 30_000;
-/** The key of this tab's last autosave in sessionStorage, which outlasts a reload. */
-const OWN_RUN = storageName('kubarium.run');
+/** A picture takes about a megabyte, so it is saved less often while only time passes. */
+const PICTURE_INTERVAL = 30_000;
 
 const FULL = "The browser's storage is full. You can make room by deleting saved runs.";
 
@@ -64,25 +75,26 @@ export function startAutosave(page: Page): void {
   // The branches must hear of a new run first.
   branchesOf(page);
   // A storage that cannot be read has no run to offer. The first save reports its problem.
-  void findOffer().catch(() => undefined);
+  void findOffer(page).catch(() => undefined);
   follow();
   page.state.subscribe(follow);
-  document.addEventListener('visibilitychange', () => void saver?.save());
+  document.addEventListener('visibilitychange', () => void saver?.save(true));
   addEventListener('beforeunload', (event) => {
-    void saver?.save();
+    void saver?.save(true);
     if (useAutosave.getState().problem !== undefined || unsaved.size > 0) event.preventDefault();
   });
 }
 
 /** A tab offers its own last run. A new tab offers the newest one, unless it opens a link. */
-async function findOffer(): Promise<void> {
+async function findOffer(page: Page): Promise<void> {
   // A lesson continues by itself.
   if (/[#&](?:lesson(?:-text)?=[^&]|build\b)/.test(location.hash)) return;
   const own = ownRun();
   const isLink = /[#&](?:r|run|example)=/.test(location.hash) || Boolean(singleFile?.contents);
   const runs = await listSavedRuns();
   const last = runs.find(({ id }) => id === own) ?? (isLink ? undefined : runs[0]);
-  if (last?.isClosed === false && last.id !== useAutosave.getState().id) useAutosave.setState({ offer: last });
+  const shown = [useAutosave.getState().id, page.state.getState().run?.work.earlier?.saved?.id];
+  if (last?.isClosed === false && !shown.includes(last.id)) useAutosave.setState({ offer: last });
 }
 
 /** A lab's link always opens its start, and offers the work that the student has done on it since. */
@@ -102,22 +114,18 @@ export function declineOffer(): void {
   if (offer !== undefined) retireRun(offer, 'close').catch(() => undefined);
 }
 
-function ownRun(id?: string): string | undefined {
-  try {
-    if (id !== undefined) sessionStorage.setItem(OWN_RUN, id);
-    return sessionStorage.getItem(OWN_RUN) ?? undefined;
-  } catch {
-    // Without this storage, the tab offers the newest run.
-    return undefined;
-  }
-}
-
 function withTitleAndView({ title: _title, ...recording }: Recording, title: string, showsBrowser: boolean): Recording {
   return {
     ...recording,
     ...(title !== '' && { title }),
     ...(showsBrowser && { view: { ...recording.view, browser: true } }),
   };
+}
+
+/** A replay keeps the state that its run was saved in. */
+function isPausedRun({ state, trace, work }: Run): boolean {
+  const { replaying, isRestoring } = state.getState();
+  return replaying || isRestoring ? work.earlier?.isPaused === true : !trace.getState().live.status.running;
 }
 
 /** Saves an opened run with all its branches. The files are those of the shown branch. */
@@ -132,8 +140,11 @@ class Saver {
   #isClosed = false;
   #isStored = false;
   #hasReplaced = false;
+  #hasRoom = true;
   /** The state, the branches and the virtual time of the last save. */
   #saved: readonly unknown[] | undefined;
+  /** What the stored picture shows, and when it was saved. */
+  #pictured: { readonly run: Run; readonly savedAt: number; readonly now: Micros; readonly news: string } | undefined;
 
   constructor(page: Page, run: Run) {
     const { state } = branchesOf(page);
@@ -177,19 +188,22 @@ class Saver {
     this.#stop();
     this.#isClosed = true;
     this.#saved = undefined;
-    void this.save();
+    void this.save(true);
   }
 
-  async save(): Promise<void> {
+  /** `isLeaving`: this may be the last save, so it includes the picture. */
+  async save(isLeaving = false): Promise<void> {
     clearTimeout(this.#soon);
     this.#soon = undefined;
     const { list } = this.#branches;
     const state = this.#shown.work.state.getState();
     const recording = recordingOfAll(this.#branches);
-    const { browser } = this.run.view.getState();
-    const present = [state, list, recording?.until, browser];
+    const { browser, mode, example } = this.run.view.getState();
+    const isPaused = isPausedRun(this.#shown);
+    const present = [state, list, recording?.until, browser, mode, example, isPaused];
     const isWorthSaving = state.actions > 0 || this.#shown !== this.run || this.#isStored;
-    if (!isWorthSaving || present.every((part, i) => part === this.#saved?.[i])) return;
+    if (!isWorthSaving) return;
+    if (present.every((part, i) => part === this.#saved?.[i])) return this.#savePicture(isLeaving);
     this.#saved = present;
     const stored: StoredRun = {
       format: AUTOSAVE_FORMAT,
@@ -197,6 +211,8 @@ class Saver {
       savedAt: Date.now(),
       isClosed: this.#isClosed,
       isOwn: this.run.work.isOwn,
+      isPaused,
+      view: { mode, example },
       origin: this.run.work.origin,
       recording: recording && withTitleAndView(recording, state.title.trim(), browser === true),
       files: [...state.files],
@@ -204,18 +220,37 @@ class Saver {
     };
     this.#writing++;
     try {
-      await this.#store(stored);
+      // The run goes first, because a page that closes may not finish both.
+      await Promise.all([this.#store(stored), this.#savePicture(isLeaving)]);
       useAutosave.setState({ problem: undefined });
     } catch (error) {
       this.#saved = undefined;
       if (stored.isClosed) unsaved.set(stored.id, stored);
       const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
+      // The user's work needs the room more. The next save reports the problem again if this doesn't help.
+      this.#hasRoom &&= !isFull;
+      if (isFull) deletePictures().catch(() => undefined);
       useAutosave.setState({
         problem: isFull ? FULL : `Browser storage is blocked: ${messageOf(error)}`,
       });
     } finally {
       this.#writing--;
     }
+  }
+
+  async #savePicture(isLeaving: boolean): Promise<void> {
+    const [run, last, savedAt] = [this.#shown, this.#pictured, performance.now()];
+    // A lesson's goals aren't part of the picture, so it replays in view.
+    const picture = useGuide.getState().isOpen || !this.#hasRoom ? undefined : pictureOf(run);
+    if (picture === undefined && last === undefined) return;
+    const next = picture && { run, savedAt, now: picture.status.now, news: newsOf(picture) };
+    if (next && last?.run === run && last.news === next.news) {
+      const mayWait = !isLeaving && savedAt < last.savedAt + PICTURE_INTERVAL;
+      if (mayWait || last.now === next.now) return;
+    }
+    this.#pictured = next;
+    // The run opens without its picture too.
+    await storePicture(this.#id, picture).catch(() => undefined);
   }
 
   async #store(stored: StoredRun): Promise<void> {

@@ -4,14 +4,31 @@ import type { Failure, Hub, HubRun, HubWorker, Listener } from './hub.ts';
 import { loadAgain } from './load-again.ts';
 import { hasModuleWorkers } from './module-workers.ts';
 
+interface HubThread {
+  readonly worker: Worker;
+  readonly remote: Remote<HubWorker>;
+}
+
 /** Starts the hub in its own worker. `lost` is called when the worker dies. */
 export function connectHub(lost: (failure: Failure) => unknown): Hub & { terminate(): void } {
-  let worker = startWorker(lost);
-  let remote = wrap<HubWorker>(worker);
+  const threads = new Set<HubThread>();
+  const start = (): HubThread => {
+    const worker = startWorker(lost);
+    const thread = { worker, remote: wrap<HubWorker>(worker) };
+    threads.add(thread);
+    return thread;
+  };
+  let main = start();
+  let withGateway = main;
+  const end = (thread: HubThread): void => {
+    thread.worker.terminate();
+    threads.delete(thread);
+  };
   return {
     async open(options, watch, report) {
       const listeners = detachable({ watch, report });
-      const run = asRemote<HubRun>(await remote.open(options, proxy(listeners.watch), proxy(listeners.report)));
+      const thread = options.hasOwnHub ? start() : main;
+      const run = asRemote<HubRun>(await thread.remote.open(options, proxy(listeners.watch), proxy(listeners.report)));
       return {
         session: localSession(asRemote<Session>(run.session)),
         observe: () => run.observe(),
@@ -19,18 +36,25 @@ export function connectHub(lost: (failure: Failure) => unknown): Hub & { termina
         inject: (action) => run.inject(action),
         closeGateway: () => run.closeGateway(),
         endReplay: () => run.endReplay(),
-        openGateway: (offer, tell) => run.openGateway(offer, proxy(tell)),
-        close: () => run.close().finally(listeners.detach),
+        async openGateway(offer, tell) {
+          if (withGateway !== thread && threads.has(withGateway)) await withGateway.remote.leaveGateway();
+          withGateway = thread;
+          await run.openGateway(offer, proxy(tell));
+        },
+        async close() {
+          await run.close().finally(listeners.detach);
+          if (options.hasOwnHub) end(thread);
+        },
       };
     },
-    hasWorkers: () => remote.hasWorkers(),
-    allowWorkers: (isAllowed) => remote.allowWorkers(isAllowed),
-    takeGateway: () => remote.takeGateway(),
-    terminate: () => worker.terminate(),
+    hasWorkers: () => main.remote.hasWorkers(),
+    allowWorkers: async (isAllowed) =>
+      void (await Promise.all([...threads].map(({ remote }) => remote.allowWorkers(isAllowed)))),
+    takeGateway: () => withGateway.remote.takeGateway(),
+    terminate: () => threads.forEach(end),
     restart() {
-      worker.terminate();
-      worker = startWorker(lost);
-      remote = wrap<HubWorker>(worker);
+      threads.forEach(end);
+      main = withGateway = start();
     },
   };
 }

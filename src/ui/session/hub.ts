@@ -32,6 +32,8 @@ export interface OpenOptions {
   readonly failedAt?: Micros | undefined;
   /** The run sends no trace until `observe`, and it does not stop at the end of its recording. */
   readonly unobserved?: boolean;
+  /** The run gets another hub worker, so that it doesn't share a processor with a replay. */
+  readonly hasOwnHub?: boolean;
 }
 
 /** Milliseconds between two batches. Drawing more often would cost more than an idle cluster. */
@@ -93,9 +95,11 @@ export interface HubWorker {
   allowWorkers(isAllowed: boolean): Promise<void>;
   /** Takes the gateway from another page. */
   takeGateway(): Promise<void>;
+  /** Gives the gateway up, because another hub worker of this page needs it. */
+  leaveGateway(): Promise<void>;
 }
 
-export interface Hub extends HubWorker {
+export interface Hub extends Omit<HubWorker, 'leaveGateway'> {
   /** Replaces a worker that does not answer. Its runs end. */
   restart(): void;
 }

@@ -33,9 +33,9 @@ export function suggestedWorkers(topology: Topology): number {
 export async function checkGrowth(run: Run, session: Session, { own, all }: Footprint): Promise<void> {
   const bytes = CODE_BYTES + all + own * PAGE_SHARE;
   noteUsage(bytes);
-  const { memoryWarning, arriving } = run.state.getState();
+  const { memoryWarning, arriving, isRestoring } = run.state.getState();
   // A branch on its way only repeats what has fitted before.
-  if (fits(run, bytes) || memoryWarning !== undefined || arriving !== undefined) return;
+  if (fits(run, bytes) || memoryWarning !== undefined || (arriving !== undefined && !isRestoring)) return;
   const answered = warn(run, bytes, false);
   void run.playhead.stopSkip(true);
   await session.pause();

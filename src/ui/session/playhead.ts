@@ -7,7 +7,7 @@ import { foldPicture, neighbour, pictureAt, recordsBetween, withRecordOf } from 
 import type { RunStores } from './run-state.ts';
 import { isPast, type TraceStore } from '../stores/trace-store.ts';
 import type { Control } from './control.ts';
-import { tell } from './messages.ts';
+import { AFTER_REPLAY, tell } from './messages.ts';
 import { browser, createPump } from './pump.ts';
 import { createSkip, nextNotice } from './skip.ts';
 
@@ -56,6 +56,7 @@ export function createPlayhead(run: RunStores, control: Control): Playhead {
     if (isPast(trace.getState())) trace.getState().show(undefined);
   };
   const lookAt = (at: Micros): void => {
+    if (run.state.getState().isRestoring) return tell(run, AFTER_REPLAY);
     const { live, status, show } = trace.getState();
     stopReplay();
     const first = oldest(live.model.journal);

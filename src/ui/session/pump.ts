@@ -53,13 +53,14 @@ export const browser: Surroundings = {
 
 /**
  * Processes records as they arrive, long batches in parts, and reports the changes. The browser draws once for each report. Without
- * `touched`, only packets have moved.
+ * `touched`, only packets have moved. While `isReplay` holds at full speed, it only reports as often as for a hidden page.
  */
 export function createPump(
   picture: Pick<Picture, 'world' | 'flights'>,
   fold: (event: TraceEvent) => Slice | undefined,
   folded: (touched: ReadonlySet<Slice> | undefined, status: SessionStatus) => void,
   { wall, after, cancel, drawn, hidden }: Surroundings,
+  isReplay = (): boolean => false,
 ): Pump {
   let queue: (readonly TraceEvent[])[] = [];
   let offset = 0;
@@ -90,13 +91,14 @@ export function createPump(
     // Scripts drive a run at full speed in many short steps, so a pause at that speed counts too.
     const isHurried = speed === Infinity || (running ? behind && speed === 1 : queue.length > 0);
     // The panels show at once where a run stands still.
-    const due = ended >= nextDraw || (!running && !isHurried);
+    const isRare = isHurried && isReplay();
+    const due = ended >= nextDraw || (!running && (!isHurried || (isRare && queue.length === 0)));
     postponed = due && !unseen && ended - started > BUDGET / 2;
     const draws = due && !postponed;
     if (draws || !isHurried) report(draws ? touched : undefined);
     if (draws) {
       touched = new Set();
-      nextDraw = ended + (unseen ? UNSEEN_REDRAW : isHurried ? HURRIED_REDRAW : REDRAW);
+      nextDraw = ended + (unseen || isRare ? UNSEEN_REDRAW : isHurried ? HURRIED_REDRAW : REDRAW);
       const slowest = isHurried ? SLOWEST_HURRIED_REDRAW : SLOWEST_REDRAW;
       // React renders before the next task.
       after(0, () => {

@@ -27,8 +27,12 @@ export interface RunState {
   /** The cluster was restored from a snapshot of a real one. */
   readonly isSnapshot: boolean;
   readonly session?: Session | undefined;
-  /** A replay brings this branch to its moment. Actions wait for it. */
+  /** A replay brings this branch, or a run behind its picture, to its moment. Actions wait for it. */
   readonly arriving?: Arriving | undefined;
+  /** The page shows the run's saved picture while `arriving`. It has little history, so nothing may explain it. */
+  readonly isRestoring?: boolean;
+  /** The page has stopped the clock of a quiet cluster. To the user, the run still counts as running. */
+  readonly isResting?: boolean;
   /** Somebody else drives the run. Each action starts a branch, as in the past. */
   readonly isReadOnly?: boolean;
   /** The run follows a clock that it shares with others. Its own session is paused between that clock's steps. */

@@ -12,6 +12,7 @@ import type { OpenOptions } from './hub.ts';
 import { tell } from './messages.ts';
 import { createPlayhead, type Playhead } from './playhead.ts';
 import { reportProblem } from './problems.ts';
+import { showPicture, type Restoring } from './restore.ts';
 import { Terminals } from './terminals.ts';
 import { Work, type EarlierWork } from './work.ts';
 
@@ -35,6 +36,8 @@ export interface Run extends RunStores {
   /** Listeners for the output of the laptop's dashboard process. */
   readonly dashboard: Set<(text: string) => void>;
   readonly listeners: Set<TraceListener>;
+  /** The run began with its saved picture. */
+  restoring?: Restoring;
   /** The runs that are shown side by side with this one, and take its actions too. */
   peers?: readonly Run[];
   /** The run that takes an action of the user. In the past, it is a new branch. Undefined: the action is refused. */
@@ -89,5 +92,6 @@ export function createRun(options: OpenOptions, before?: ViewState, earlier?: Ea
       return undefined;
     },
   };
+  if (earlier?.picture) run.restoring = showPicture(run, options, earlier.picture);
   return run;
 }

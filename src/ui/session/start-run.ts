@@ -5,7 +5,7 @@ import type { Session } from '../../sim/session.ts';
 import type { TraceEvent } from '../../sim/trace.ts';
 import type { Slice } from '../../observe/model/fold-world.ts';
 import { followMachine } from './run-state.ts';
-import { foldEvent, TERMINAL } from '../stores/trace-store.ts';
+import { foldEvent, TERMINAL, type TraceState } from '../stores/trace-store.ts';
 import { bootCluster, replay } from './boot.ts';
 import type { GatewayOffer } from './gateway.ts';
 import type { Hub, HubRun, Report, Watch } from './hub.ts';
@@ -13,9 +13,11 @@ import { inputs } from './inputs.ts';
 import { messageOf, tell } from './messages.ts';
 import { reportUnexpected } from './problems.ts';
 import { browser, createPump } from './pump.ts';
+import type { Restoring } from './restore.ts';
 import type { Run } from './run.ts';
 import { checkForUpdate } from './update.ts';
 import { watchHub } from './watchdog.ts';
+import type { EarlierWork } from './work.ts';
 
 /** A run that the hub executes. */
 export interface Started {
@@ -36,11 +38,12 @@ const collect = createCollector(50_000);
 
 /** Lets the hub execute a run, and feeds its trace to the run's stores. `offer`: the server's offer to connect real clients. */
 export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, launch?: Launch): Started {
-  const { live, folded } = run.trace.getState();
+  const stores = (): Restoring['stores'] => run.restoring?.stores ?? run;
+  const { live } = stores().trace.getState();
   const { guard } = live.model;
   const fold = (event: TraceEvent): Slice | undefined => {
     if (event.kind === 'machine' || event.kind === 'note')
-      guard('The list of machines', () => followMachine(run.state, event));
+      guard('The list of machines', () => followMachine(stores().state, event));
     const slice = foldEvent(live.model, event);
     for (const listener of run.listeners) guard(listener.part ?? A_PART, () => listener.see(event));
     if (event.kind !== 'output') return slice;
@@ -49,7 +52,13 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
       for (const listener of run.dashboard) guard('The dashboard', () => listener(event.text));
     return slice;
   };
-  const pump = createPump(live.model, fold, (...changes) => guard(A_PART, () => folded(...changes)), browser);
+  const folded: TraceState['folded'] = (...changes) =>
+    guard(A_PART, () =>
+      stores()
+        .trace.getState()
+        .folded(...changes),
+    );
+  const pump = createPump(live.model, fold, folded, browser, () => run.state.getState().replaying);
   const memory = import('./memory-guard.ts').catch(reportUnexpected);
   if (offer !== undefined) run.state.setState({ gateway: { kind: 'connecting' } });
   let stopped = false;
@@ -61,7 +70,8 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
     // A replay names its failure in its verdict.
     if (status.error !== undefined && !run.state.getState().replaying)
       run.state.setState({ failure: { ...STOPPED, detail: status.error } });
-    pump.take(batch, { ...status, ...run.state.getState().sharedPace });
+    const { sharedPace, isResting } = run.state.getState();
+    pump.take(batch, { ...status, ...sharedPace, ...(isResting && { running: true }) });
     collect(batch.length);
     await pump.drained();
     for (const listener of run.listeners) guard(listener.part ?? A_PART, () => listener.reached(status.now));
@@ -104,21 +114,26 @@ export function startRun(run: Run, hub: Hub, offer: GatewayOffer | undefined, la
       return !stopped;
     }
     // Real clients must wait, because their requests would change the replay.
-    const verdict = await replay(run, opened, recording);
+    const verdict = await replay({ ...run, trace: stores().trace }, opened, recording);
     if (stopped) return false;
+    run.restoring?.reveal();
     await afterReplay(run, session, verdict);
     openGateway(opened);
     return true;
   };
   return {
     opened: opening,
-    ready: opening.then(play).catch((error: unknown) => {
-      run.state.setState({ failure: { ...NOT_STARTED, detail: messageOf(error) } });
-      void checkForUpdate();
-      return false;
-    }),
+    ready: opening
+      .then(play)
+      .catch((error: unknown) => {
+        run.state.setState({ failure: { ...NOT_STARTED, detail: messageOf(error) } });
+        void checkForUpdate();
+        return false;
+      })
+      .finally(() => run.restoring?.release()),
     async stop(restartsHub = true) {
       stopped = true;
+      run.restoring?.release();
       pump.stop();
       void run.playhead.stopSkip();
       run.playhead.backToNow();
@@ -140,7 +155,7 @@ async function afterReplay(run: Run, session: Session, verdict: ReplayMatch | un
   else if (earlier?.note !== undefined) tell(run, earlier.note);
   // A card names a difference or an older release.
   else if (verdict.kind !== 'different' && verdict.kind !== 'changed' && !verdict.isOld)
-    tell(run, earlier === undefined ? verdict.text : CONTINUED);
+    tell(run, earlier === undefined ? verdict.text : continuedText(earlier));
   for (const [path, text] of lacking) await session.input(inputs.file(path, text, true));
   if (earlier !== undefined && earlier.isPaused !== true && verdict !== undefined) await session.resume();
 }
@@ -156,7 +171,8 @@ function endsInTime(work: Promise<unknown>): Promise<boolean> {
 }
 
 const EARLY = 'The replay ended here. The run is paused, and you can take over.';
-const CONTINUED = 'Your run has resumed where you left off.';
+const continuedText = ({ isPaused }: EarlierWork): string =>
+  isPaused ? 'Your run is back, and paused where you left off.' : 'Your run has resumed where you left off.';
 const ONE_THREAD =
   "This browser doesn't support nested module workers, so the whole cluster runs in one thread. Recent versions of Firefox, Chrome, Edge and Safari support them.";
 const A_PART = 'Part of the page';

@@ -34,7 +34,7 @@ export interface Typist {
 const MAX_KEPT_MESSAGES = 2_000;
 const MAX_KEPT_CHARACTERS = 1_000_000;
 
-interface Heard {
+export interface Heard {
   readonly message: TerminalOutput;
   readonly at: Micros;
 }
@@ -78,6 +78,8 @@ export class Terminals {
   readonly #answerers: Answerers = {};
   /** A recording is playing. Its inputs contain the answers. */
   #recorded = false;
+  /** The screens have the output before this time from a saved picture. */
+  #shownBefore: Micros = 0;
   #typist: Typist | undefined;
   #untyped: readonly string[] = [];
   #unpressed = '';
@@ -167,9 +169,28 @@ export class Terminals {
     }
   }
 
+  outputBefore(before: Micros): Heard[] {
+    return [...this.#logs.values()].flatMap(({ heard }) => heard.filter(({ at }) => at < before));
+  }
+
   /** Takes what the terminals of another branch printed before a time. */
   copyOutput(parent: Terminals, before: Micros): void {
-    for (const { heard } of parent.#logs.values()) for (const one of heard) if (one.at < before) this.#take(one);
+    for (const one of parent.outputBefore(before)) this.#take(one);
+  }
+
+  /** Shows the output of a saved picture, which the replay then doesn't print again. */
+  showOutput(heard: readonly Heard[], before: Micros): void {
+    for (const one of heard) this.#keep(one);
+    this.#shownBefore = before;
+  }
+
+  /** A command is running in some terminal, or was in the background at its last prompt. */
+  get isBusy(): boolean {
+    return [...this.#logs.keys(), ...this.#unechoed].some((session) => {
+      const turn = this.lastTurn(session);
+      const hasExited = this.#logs.get(session)?.heard.at(-1)?.message.kind === 'exit';
+      return !hasExited && (promptOf(turn) === undefined || promptOf(turn)?.hasJobs === true);
+    });
   }
 
   /** An input has answered the session at this time, so an earlier request is not open. */
@@ -180,8 +201,9 @@ export class Terminals {
   #take({ message, at }: Heard): void {
     const { session } = message;
     this.#open.delete(session);
-    if (message.kind === 'echo') this.#unechoed.delete(session);
-    this.#keep({ message, at });
+    const isShown = at < this.#shownBefore;
+    if (message.kind === 'echo' && !isShown) this.#unechoed.delete(session);
+    if (!isShown) this.#keep({ message, at });
     if (message.kind === 'edit' || message.kind === 'editor-closed') {
       if (message.kind === 'editor-closed') this.#edited.delete(session);
       else this.#edited.set(session, { ...message, id: this.#edited.get(session)?.id ?? this.#nextEditId++ });
@@ -191,6 +213,7 @@ export class Terminals {
       this.#open.set(session, message);
       return this.#answerAll();
     }
+    if (isShown) return;
     if (message.kind === 'output' && message.text === INTERRUPTED) this.#answerers.cancel?.(session);
     const listener = this.#listeners.get(session);
     if (listener !== undefined) return this.#tell(listener, message, at);

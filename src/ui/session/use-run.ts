@@ -44,5 +44,6 @@ export function useView<T>(select: (state: ViewState) => T): T {
 /** An example has only its set-up, so the tools for the user's own commands can wait. */
 export function useIsUntouched(): boolean {
   const isExample = useView((view) => view.example !== undefined);
-  return useStore(useRun().work.state, (state) => state.actions === 0) && isExample;
+  const { work } = useRun();
+  return useStore(work.state, (state) => state.actions === 0) && isExample && work.earlier?.saved === undefined;
 }

@@ -10,6 +10,7 @@ import type { Choices, Input, InputAction, Recording, SessionStatus, Story } fro
 import { TERMINAL } from '../stores/trace-store.ts';
 import type { Report } from './hub.ts';
 import { visibleFiles, type Files } from './laptop-files.ts';
+import type { SavedPicture } from './saved-picture.ts';
 
 /** The lesson or lab start in which a run began. */
 export interface RunOrigin {
@@ -30,7 +31,9 @@ export interface EarlierWork {
   /** The user began the earlier run in this browser. */
   readonly isOwn?: boolean;
   /** The run stays paused after the replay. */
-  readonly isPaused?: boolean;
+  readonly isPaused?: boolean | undefined;
+  /** The page shows it during the replay. */
+  readonly picture?: SavedPicture | undefined;
   /** The page says this after the replay, and does not compare the results. */
   readonly note?: string;
 }

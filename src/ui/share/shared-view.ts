@@ -3,9 +3,8 @@ import { isObject } from '../../lib/json.ts';
 import type { JsonObject } from '../../sim/env.ts';
 import { CUTAWAY_NAMES } from '../../observe/model/cutaways.ts';
 import type { DiagramOf, Target } from '../../observe/model/target.ts';
-import type { InspectorTab, Mode, RightTab, ViewState } from '../stores/view-store.ts';
+import { MODES, type InspectorTab, type RightTab, type ViewState } from '../stores/view-store.ts';
 
-const MODES: readonly Mode[] = ['machines', 'apps', 'calls'];
 const TABS: readonly InspectorTab[] = ['why', 'yaml', 'events', 'logs', 'belief', 'rules'];
 const RECORDS: readonly RightTab[] = ['etcd', 'dashboard', 'messages', 'events', 'invariants', 'internet'];
 

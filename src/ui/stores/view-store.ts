@@ -9,7 +9,8 @@ export type LeftTab =
   | { readonly kind: 'editor'; /** The editor opens this file. */ readonly file?: string; readonly line?: number };
 export type RightTab = 'etcd' | 'dashboard' | 'messages' | 'events' | 'invariants' | 'internet';
 /** The pictures of a cluster. */
-export type Mode = 'machines' | 'apps' | 'calls';
+export const MODES = ['machines', 'apps', 'calls'] as const;
+export type Mode = (typeof MODES)[number];
 
 /** A dragged or armed fault above the map. */
 export interface Drag {
@@ -96,7 +97,7 @@ export interface ViewState {
   readonly largeLeft: boolean;
   /** The editor has a file open. It stays mounted behind other tabs. */
   readonly edited: boolean;
-  /** The latest request to open a file. It outlives `left`, because the editor may load after the user has switched tabs. */
+  /** The editor's file, as the user or another panel last chose it. It outlives `left`, because the editor may load after the user has switched tabs. */
   readonly fileRequest?: { readonly file: string; readonly line?: number | undefined };
   readonly believer?: { readonly host: string; readonly program: string } | undefined;
   readonly belief: boolean;

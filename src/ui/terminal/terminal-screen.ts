@@ -275,7 +275,12 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
 
   /** A replay takes no commands, so the screen mustn't show one as if it had run. Up Arrow brings it back. */
   const isRefused = ({ state, effects }: Typed): boolean => {
-    if (!run.state.getState().replaying || !effects.some(({ kind }) => kind === 'line')) return false;
+    const { replaying, isRestoring } = run.state.getState();
+    if (!replaying || !effects.some(({ kind }) => kind === 'line')) return false;
+    if (isRestoring) {
+      tell(run, 'This will run as soon as the replay has finished.');
+      return false;
+    }
     redraw(() => (line = state));
     tell(run, REPLAYING, true);
     return true;
@@ -379,7 +384,8 @@ export function createScreen(run: Run, place: HTMLElement, session: number): Scr
   });
   hasJoined = true;
   const typist = (lines: readonly string[]): void => {
-    if (run.state.getState().replaying) return tell(run, REPLAYING, true);
+    const { replaying, isRestoring } = run.state.getState();
+    if (replaying && !isRestoring) return tell(run, REPLAYING, true);
     ahead = [...ahead, ...lines];
     if (busy)
       run.view.getState().set({

@@ -12,6 +12,7 @@ import { useSlowNow } from '../session/use-world.ts';
 import { Line, percent } from './line.tsx';
 import css from './timeline.module.css';
 import { useCharacters } from './use-characters.ts';
+import { NeedsHistory } from '../widgets/needs-history.tsx';
 import { toggleCharts } from './toggle-charts.ts';
 import { Boundary, late } from '../widgets/boundary.tsx';
 
@@ -31,7 +32,9 @@ export function Timeline({ lanes }: { readonly lanes: boolean }): ReactNode {
     <section className={`${css.timeline} ${hasCharts ? css.charted : lanes ? '' : css.low}`} aria-label="timeline">
       {hasCharts && (
         <Boundary part="The metrics view" loading={inNote('Loading the metrics…')} frame={inNote}>
-          <Charts end={scale.end} />
+          <NeedsHistory>
+            <Charts end={scale.end} />
+          </NeedsHistory>
         </Boundary>
       )}
       {!hasCharts && lanes && <Axis end={scale.end} step={scale.step} />}

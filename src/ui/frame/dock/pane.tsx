@@ -5,6 +5,7 @@ import { useView } from '../../session/use-run.ts';
 import { useHidesCluster } from '../../stores/guide.ts';
 import { TouchKeys } from '../../terminal/touch-keys.tsx';
 import { Boundary, late } from '../../widgets/boundary.tsx';
+import { NeedsHistory } from '../../widgets/needs-history.tsx';
 import css from '../../widgets/panes/dock.module.css';
 import { leaveByEscape } from './leave-by-escape.ts';
 import { PaneTabs, type Front, type PaneProps } from './pane-tabs.tsx';
@@ -71,7 +72,9 @@ export function Pane(props: PaneProps): ReactNode {
         )}
         {front === 'records' && (
           <Boundary key={right} part="This tab">
-            {hidesCluster ? <p className={css.loading}>This tab is hidden in this round.</p> : <Records />}
+            <NeedsHistory>
+              {hidesCluster ? <p className={css.loading}>This tab is hidden in this round.</p> : <Records />}
+            </NeedsHistory>
           </Boundary>
         )}
       </div>

@@ -116,7 +116,8 @@ test('the standby yields to a busy run, goes on forward, starts anew backward, a
   let isBusy = true;
   const open = vi.fn(() => replayIn(hub));
   const standby = new Standby((now) => (state = now));
-  const aim = (at: number): void => standby.aim({ at, inputs: all, marks: [], open, isBusy: () => isBusy });
+  const aim = (at: number): void =>
+    standby.aim({ at, inputs: all, marks: [], open, step: 2 * SECOND, isBusy: () => isBusy });
   const ready = () => vi.waitFor(() => expect(state).toBe('ready'), 30_000);
 
   aim(3 * SECOND);

@@ -2,7 +2,7 @@ import { createStore } from 'zustand';
 import * as stored from '../../../recording/stored-branches.ts';
 import { parseTopology } from '../../../cluster/topology.ts';
 import { must } from '../../../lib/assert.ts';
-import type { Micros } from '../../../sim/env.ts';
+import { MINUTE, type Micros } from '../../../sim/env.ts';
 import type { BranchId, InputAction } from '../../../sim/session.ts';
 import { instant } from '../../../observe/selectors/time-text.ts';
 import { isGuided } from '../../stores/view-store.ts';
@@ -11,6 +11,7 @@ import { REPLAYING, tell } from '../messages.ts';
 import type { Page } from '../page.ts';
 import { isLarge } from '../placement.ts';
 import type { Run } from '../run.ts';
+import { usesWorkers } from '../threads.ts';
 import { unobservedUntil } from './arrive.ts';
 import { alone, Branch } from './branch.ts';
 import { emptyRun, forkRun } from './branch-run.ts';
@@ -31,6 +32,8 @@ export interface BranchesState {
 
 /** Milliseconds for which the branch that the page has just left keeps its session. */
 const SLEEP_TIMEOUT = 60_000;
+/** For a shorter standby, another hub worker would spend most of its time compiling. */
+const LONG_REPLAY = 5 * MINUTE;
 const FULL = `A run can have at most ${stored.BRANCH_IDS.length} branches. Delete one and try again.`;
 const HANGS = 'The simulation is not responding, so no other branch can run now.';
 
@@ -271,12 +274,15 @@ export class Branches {
   #follow(run: Run): void {
     run.acting = (action) => this.#acting(run, action);
     const look = (): void => {
-      const { replaying, arriving, isReadOnly } = run.state.getState();
-      const last = replaying ? undefined : this.#lastAction();
-      this.state.setState({ last });
+      const { replaying, arriving, isRestoring, isReadOnly } = run.state.getState();
+      const last = this.#lastAction();
+      this.state.setState({ last: replaying ? undefined : last });
       // A second copy of a large cluster would cost too much memory.
       const isWanted = !isLarge(parseTopology(run.options.topology)) && isReadOnly !== true;
-      const waits = isWanted && last !== undefined && arriving === undefined;
+      const mayStart = replaying
+        ? usesWorkers() && (last?.at ?? 0) >= LONG_REPLAY
+        : arriving === undefined || isRestoring;
+      const waits = isWanted && last !== undefined && mayStart;
       this.#standby.aim(waits ? aimAt(run, last.at, must(this.#page.hub)) : undefined);
     };
     const stops = [

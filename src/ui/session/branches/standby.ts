@@ -15,28 +15,34 @@ export interface Aim {
   readonly inputs: readonly Input[];
   readonly marks: readonly Mark[];
   readonly open: () => Replay;
+  /** The standby looks at the shown run again after this much of the replay. */
+  readonly step: Micros;
   /** The shown run needs the processor. */
   readonly isBusy: () => boolean;
 }
 
-export function aimAt({ work, trace, options }: Run, at: Micros, hub: Hub): Aim {
+/** While the run itself is being replayed, the standby works beside it on another processor. */
+export function aimAt({ work, trace, state, options }: Run, at: Micros, hub: Hub): Aim {
+  const { replaying } = state.getState();
   const recording = alone(must(work.recording()));
   return {
     at,
     inputs: recording.inputs,
     marks: work.marks,
-    open: () => new Replay(hub, options, recording),
+    open: () => new Replay(hub, { ...options, hasOwnHub: replaying }, recording),
+    step: replaying ? PARALLEL_STEP : STEP,
     isBusy() {
       const { running, behind } = trace.getState().live.status;
-      return running && behind;
+      return running && behind && !replaying;
     },
   };
 }
 
 /** A branch starts to observe a little before its first moment, so the standby waits this much earlier. */
 const LEAD: Micros = 200 * MILLISECOND;
-/** The standby looks at the shown run again after this much of the replay. */
 const STEP: Micros = 2 * SECOND;
+/** Each step waits for the page's thread, which is busy with the replay. */
+const PARALLEL_STEP: Micros = 30 * SECOND;
 /** Milliseconds for which the standby lets an action's direct effects, or a busy run, go first. */
 const DELAY = 400;
 
@@ -92,12 +98,12 @@ export class Standby {
   }
 
   /** Resolves to true when the replay is at its place. */
-  async #step({ at, inputs, marks, open }: Aim): Promise<boolean> {
+  async #step({ at, inputs, marks, open, step }: Aim): Promise<boolean> {
     const place = Math.max(0, at - LEAD);
     const earlier = inputs.filter((input) => input.at < place);
     if (this.#replay?.leadsTo(earlier, place) === false) this.#drop();
     const replay = (this.#replay ??= open());
-    const to = Math.min(place, replay.position + STEP);
+    const to = Math.min(place, replay.position + step);
     await new Promise((resolve, reject) => {
       this.#dropped = () => resolve(undefined);
       Promise.all([replay.extend(earlier), replay.reach(to, marks)]).then(resolve, reject);
