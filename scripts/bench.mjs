@@ -11,6 +11,7 @@ import { drill } from './bench/drill.mjs';
 import { gateway, etcd, etcdPuts } from './bench/gateway.mjs';
 import { helm } from './bench/helm.mjs';
 import { lab } from './bench/lab.mjs';
+import { longClass } from './bench/long-class.mjs';
 import { memory } from './bench/memory.mjs';
 import { boot, cpu, idle, pause, pods, start, withPage } from './bench/page.mjs';
 import { experiment } from './bench/experiment.mjs';
@@ -50,6 +51,7 @@ const parts = {
   cpu: { measure: page(cpu) },
   pages: { measure: page(idle) },
   branches: { measure: page(branches) },
+  'long-class': { measure: page(longClass), once: true },
   skip: { measure: page(skip) },
   pods: { measure: page(pods) },
   visits: { measure: page(visits) },

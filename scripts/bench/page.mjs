@@ -106,7 +106,7 @@ function proportionalSize(pid) {
   return Number(/^Pss: +(\d+)/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))?.[1] ?? 0) / 1024;
 }
 
-async function cpuSeconds(browser) {
+export async function cpuSeconds(browser) {
   return (await processesOf(browser)).reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }
 
