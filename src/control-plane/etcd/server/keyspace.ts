@@ -12,7 +12,7 @@ import { WatchHub } from '../mvcc/watch.ts';
 import { Alarms, needsSpace } from './alarms.ts';
 import { Membership } from './membership.ts';
 import type { MemberChange, MembershipImage } from './membership.ts';
-import type { InternalRequest } from './request.ts';
+import { NEEDS_ESCAPING, type InternalRequest } from './request.ts';
 
 export type Outcome = { readonly response: object } | { readonly failure: EtcdFailure };
 
@@ -106,7 +106,7 @@ export class Keyspace {
   }
 
   image(): string {
-    return this.head() + this.rowsAfter(0);
+    return this.head() + this.store.changesBetween(0, this.revision).map(jsonRow).join('');
   }
 
   /** The state without its keys. */
@@ -123,17 +123,17 @@ export class Keyspace {
     return JSON.stringify(head);
   }
 
-  /** The changes after a revision. Each has a line of its own. */
+  /** The changes after a revision, for the backend file. Each has a line of its own. */
   rowsAfter(revision: number): string {
     let rows = '';
-    for (const change of this.store.changesBetween(revision + 1, this.revision)) rows += `\n${JSON.stringify(change)}`;
+    for (const change of this.store.changesBetween(revision + 1, this.revision)) rows += sharedRow(change);
     return rows;
   }
 
   restore(data: string): void {
     const { head, rows } = splitImage(data);
     const { revision, compactRevision, deleted, leases, membership, alarms } = head;
-    const changes = JSON.parse(`[${rows.slice(1).replaceAll('\n', ',')}]`) as readonly Change[];
+    const changes = rows.split('\n').slice(1).map(parseRow);
     this.store = Store.fromImage({ revision, compactRevision, changes, deleted });
     const attached: [string, string][] = [];
     for (const { key, lease } of this.store.range('\0', '\0').kvs) if (lease !== undefined) attached.push([key, lease]);
@@ -169,11 +169,28 @@ export function imageOfKeys(values: ReadonlyMap<string, string>): string {
   const main = FIRST_REVISION;
   const rows = [...values].map(([key, value], sub) => {
     const kv = { key, value, createRevision: main, modRevision: main, version: 1 };
-    return `\n${JSON.stringify({ main, sub, key, kv, cause: undefined } satisfies Change)}`;
+    return jsonRow({ main, sub, key, kv, cause: undefined });
   });
   const membership = { members: [], removed: [] };
   const head: Head = { revision: main, compactRevision: 0, leases: [], membership, alarms: [] };
   return JSON.stringify(head) + rows.join('');
+}
+
+function jsonRow(change: Change): string {
+  return `\n${JSON.stringify(change)}`;
+}
+
+/** Puts the value after a tab, unescaped, so that the row shares it with the store. Otherwise each member would keep a copy of all history. */
+function sharedRow(change: Change): string {
+  const { kv } = change;
+  if (kv === undefined || NEEDS_ESCAPING.test(kv.value)) return jsonRow(change);
+  return `${jsonRow({ ...change, kv: { ...kv, value: '' } })}\t${kv.value}`;
+}
+
+function parseRow(row: string): Change {
+  const [json = '', value] = row.split('\t');
+  const change = JSON.parse(json) as Change;
+  return change.kv === undefined || value === undefined ? change : { ...change, kv: { ...change.kv, value } };
 }
 
 /** Reads an `image` from this or another member. */

@@ -44,7 +44,7 @@ export interface InternalRequest {
 const recent = new TextCache<{ readonly text: string; readonly request: InternalRequest }>();
 
 /** Values with a separator stay in the JSON. So do those with surrogates, because UTF-8 can't carry an unpaired one. */
-const NEEDS_ESCAPING = /[\t\n\ud800-\udfff]/;
+export const NEEDS_ESCAPING = /[\t\n\ud800-\udfff]/;
 
 /**
  * The payload of an entry: JSON followed by the request's values, each after a tab. The values aren't escaped, so the key space can keep
@@ -71,10 +71,21 @@ export function requestOf(text: Payload): InternalRequest | undefined {
   const known = recent.get(text);
   if (known !== undefined) return known.request;
   const [json = '', ...values] = text.split('\t');
-  const restore = (key: string, value: unknown): unknown => (key === 'value' && value === '' ? values.shift() : value);
-  const request = JSON.parse(json, restore) as InternalRequest;
+  const request = JSON.parse(json) as InternalRequest;
+  restoreValues(request, values);
   recent.set(text, { text, request });
   return request;
+}
+
+/** Puts the values back in the order in which `encodeRequest` took them out. A reviver would be several times slower. */
+function restoreValues(part: unknown, values: string[]): void {
+  if (typeof part !== 'object' || part === null) return;
+  const members = part as Record<string, unknown>;
+  for (const key of Object.keys(members)) {
+    if (values.length === 0) return;
+    if (key === 'value' && members[key] === '') members[key] = values.shift();
+    else restoreValues(members[key], values);
+  }
 }
 
 /** Describes the request for readers of the log. */

@@ -39,3 +39,16 @@ test('each snapshot adds only new keys to the file, until a compaction', async (
   expect(after.size).toBe(1);
   expect(after.has(later[0])).toBe(false);
 });
+
+test('the file holds plain values unescaped, so that it shares their memory, and restores all values', async () => {
+  const cluster = new TestCluster({ args: { 'snapshot-count': 10, 'snapshot-catchup-entries': 5 } });
+  const leader = await cluster.elect();
+  const values = ['{"kind":"Pod"}', '', 'a\tb', 'a\nb', 'größe\\'];
+  for (const [index, value] of values.entries()) await cluster.put(leader, `k${index}`, value);
+  for (let count = 0; count < 15; count++) await cluster.put(leader, 'later', String(count));
+  expect([...backends(cluster, leader).values()].join()).toContain('\t{"kind":"Pod"}\n');
+
+  cluster.sim.fault(`kill ${leader}/etcd`);
+  await cluster.sim.runFor(5 * SECOND);
+  for (const [index, value] of values.entries()) expect(await cluster.get(leader, `k${index}`, true)).toBe(value);
+});
