@@ -1,7 +1,5 @@
 /** Texts with the same start replace each other. The start of an object's text contains its uid and resourceVersion. */
 const KEY_LENGTH = 256;
-/** The number of characters after which older texts become forgettable. */
-const GENERATION_LENGTH = 1_000_000;
 
 interface Entry<T> {
   readonly text: string;
@@ -13,6 +11,12 @@ export class TextCache<T> {
   #recent = new Map<string, Entry<T>>();
   #older = new Map<string, Entry<T>>();
   #length = 0;
+  readonly #generationLength: number;
+
+  /** `generationLength`: the number of characters after which older texts become forgettable. */
+  constructor(generationLength = 1_000_000) {
+    this.#generationLength = generationLength;
+  }
 
   get(text: string): T | undefined {
     const key = text.slice(0, KEY_LENGTH);
@@ -27,7 +31,7 @@ export class TextCache<T> {
   set(text: string, value: T): void {
     this.#recent.set(text.slice(0, KEY_LENGTH), { text, value });
     this.#length += text.length;
-    if (this.#length <= GENERATION_LENGTH) return;
+    if (this.#length <= this.#generationLength) return;
     this.#older = this.#recent;
     this.#recent = new Map();
     this.#length = 0;

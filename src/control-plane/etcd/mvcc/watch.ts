@@ -35,7 +35,7 @@ export class WatchHub {
   private store: Store;
   private readonly syncedByKey = new Map<string, Set<Watcher>>();
   private readonly syncedRanges = new Set<Watcher>();
-  /** The range watchers of a key. Few keys get most of the changes. */
+  /** The range watchers of a key. Most keys of a folder have the same few, so the others are ruled out once per folder. */
   private watchersOf = this.findWatchers();
   private readonly unsynced = new Set<Watcher>();
   /** Watchers that have not received their part of the present revision yet. */
@@ -132,7 +132,8 @@ export class WatchHub {
   }
 
   private findWatchers(): (key: string) => readonly Watcher[] {
-    return memoize((key) => [...this.syncedRanges].filter(({ options }) => isInRange(key, options)));
+    const inFolder = memoize((folder) => [...this.syncedRanges].filter(({ options }) => overlaps(folder, options)));
+    return (key) => inFolder(key.slice(0, key.lastIndexOf('/') + 1)).filter(({ options }) => isInRange(key, options));
   }
 
   private addSynced(watcher: Watcher): void {
@@ -154,6 +155,11 @@ export function isInRange(
 ): boolean {
   if (rangeEnd === undefined || rangeEnd === '') return key === from;
   return compareStrings(key, from) >= 0 && (rangeEnd === FROM_KEY || compareStrings(key, rangeEnd) < 0);
+}
+
+/** Whether the range may contain a key with this prefix. */
+function overlaps(prefix: string, range: WatchOptions): boolean {
+  return range.key.startsWith(prefix) || isInRange(prefix, range);
 }
 
 function collect(store: Store, events: Map<Watcher, WatchEvent[]>, watcher: Watcher, change: Change): void {

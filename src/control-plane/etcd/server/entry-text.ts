@@ -1,4 +1,5 @@
 // The texts of Raft's messages and entries. A request is encoded once, for the disk and for all members.
+import { TextCache } from '../../../lib/text-cache.ts';
 import type { Entry, Message, Payload, Proposal } from '../raft/types.ts';
 import { detachedPayload } from './request.ts';
 
@@ -23,12 +24,16 @@ function decodeProposal(line: string): Proposal {
   return Object.assign(fields, { data: tab < 0 ? null : detachedPayload(line.slice(tab + 1)) });
 }
 
+/** The latest messages by their texts, so that a member in the sender's thread needn't decode them. */
+const sent = new TextCache<Message>(100_000);
+
 /** Writes the messages of one connection. It encodes heartbeats once while nothing changes. */
 export function messageWriter(): (message: Message) => string {
   let last: { readonly message: Message; readonly text: string } | undefined;
   return (message) => {
     if (last !== undefined && isSameHeartbeat(last.message, message)) return last.text;
     const text = encodeMessage(message);
+    sent.set(text, message);
     if (isPlainHeartbeat(message)) last = { message, text };
     return text;
   };
@@ -55,7 +60,7 @@ export function messageReader(): (text: string) => Message {
   let last: { readonly text: string; readonly message: Message } | undefined;
   return (text) => {
     if (last?.text === text) return last.message;
-    const message = decodeMessage(text);
+    const message = sent.get(text) ?? decodeMessage(text);
     if (isPlainHeartbeat(message)) last = { text, message };
     return message;
   };
