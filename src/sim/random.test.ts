@@ -85,3 +85,18 @@ test('orders events by time, source and sequence, and skips cancelled ones', () 
   expect(order).toEqual(['1.1.9', '1.2.1', '1.2.2', '2.1.0']);
   expect(queue.peekTime()).toBeUndefined();
 });
+
+test('keeps that order for events that were scheduled long and shortly before', () => {
+  const queue = new EventQueue();
+  const order: string[] = [];
+  const push = (at: number, source: number) => queue.push(at, source, 0, () => order.push(`${at}.${source}`));
+  for (const source of [1, 3]) push(1_000_000, source);
+  push(999_000, 1);
+  for (let i = 0; i < 600; i++) queue.cancel(push(i * 5_000, 9));
+  queue.pop()?.run();
+  push(1_000_001, 1);
+  push(1_000_000, 2);
+  expect(queue.size).toBe(4);
+  for (let next = queue.pop(); next !== undefined; next = queue.pop()) next.run();
+  expect(order).toEqual(['999000.1', '1000000.1', '1000000.2', '1000000.3', '1000001.1']);
+});

@@ -1,6 +1,6 @@
 // The queue of future events, in a deterministic order.
 import { Heap } from '../../lib/heap.ts';
-import type { Micros } from '../env.ts';
+import { MILLISECOND, type Micros } from '../env.ts';
 
 /** Events are ordered by time, then by source (0 is the kernel), then by the source's sequence number. */
 export interface Scheduled {
@@ -14,8 +14,13 @@ export interface Scheduled {
 /** Cancelled events are dropped at the front of the queue, or swept all at once when they exceed both this number and the live ones. */
 const SWEEP_FLOOR = 256;
 
+/** Most events, such as packets and fsyncs, are due within this time. They have their own small heap, apart from the many long timers. */
+const SOON: Micros = 20 * MILLISECOND;
+
 export class EventQueue {
-  #heap = new Heap<Scheduled>(compare);
+  readonly #soon = new Heap<Scheduled>(compare);
+  readonly #later = new Heap<Scheduled>(compare);
+  #lastPopped: Micros = 0;
   #cancelled = 0;
   #kernelSeq = 0;
 
@@ -26,7 +31,7 @@ export class EventQueue {
 
   push(at: Micros, source: number, seq: number, run: () => void): Scheduled {
     const event: Scheduled = { at, source, seq, cancelled: false, run };
-    this.#heap.push(event);
+    (at - this.#lastPopped <= SOON ? this.#soon : this.#later).push(event);
     return event;
   }
 
@@ -34,7 +39,7 @@ export class EventQueue {
     if (event.cancelled) return;
     event.cancelled = true;
     this.#cancelled++;
-    if (this.#cancelled > SWEEP_FLOOR && this.#cancelled * 2 > this.#heap.size) this.#sweep();
+    if (this.#cancelled > SWEEP_FLOOR && this.#cancelled > this.size) this.#sweep();
   }
 
   cancelIf(event: Scheduled | undefined): void {
@@ -43,31 +48,36 @@ export class EventQueue {
 
   /** Time of the next event that is not cancelled. */
   peekTime(): Micros | undefined {
-    for (;;) {
-      const next = this.#heap.peek();
-      if (next === undefined) return undefined;
-      if (!next.cancelled) return next.at;
-      this.#heap.pop();
-      this.#cancelled--;
-    }
+    return this.#front().peek()?.at;
   }
 
   pop(): Scheduled | undefined {
-    if (this.peekTime() === undefined) return undefined;
-    const event = this.#heap.pop();
+    const event = this.#front().pop();
+    if (event === undefined) return undefined;
+    this.#lastPopped = event.at;
     // Cancelling a past event has no effect.
-    if (event !== undefined) event.cancelled = true;
+    event.cancelled = true;
     return event;
   }
 
   get size(): number {
-    return this.#heap.size - this.#cancelled;
+    return this.#soon.size + this.#later.size - this.#cancelled;
+  }
+
+  /** The heap whose first event is the next one that is not cancelled. */
+  #front(): Heap<Scheduled> {
+    for (;;) {
+      const soon = this.#soon.peek();
+      const later = this.#later.peek();
+      const heap = later === undefined || (soon !== undefined && compare(soon, later) < 0) ? this.#soon : this.#later;
+      if (heap.peek()?.cancelled !== true) return heap;
+      heap.pop();
+      this.#cancelled--;
+    }
   }
 
   #sweep(): void {
-    const kept = new Heap<Scheduled>(compare);
-    for (const event of this.#heap.values()) if (!event.cancelled) kept.push(event);
-    this.#heap = kept;
+    for (const heap of [this.#soon, this.#later]) heap.retain((event) => !event.cancelled);
     this.#cancelled = 0;
   }
 }

@@ -307,7 +307,7 @@ function recordPacket(
   arrives: Micros | undefined,
   copy = false,
 ): void {
-  if (!world.trace.observed || message.body.kind !== 'data') return;
+  if (!world.trace.observed || world.trace.only?.has('packet') === false || message.body.kind !== 'data') return;
   const { payload, label } = message.body;
   const { connection } = end;
   world.trace.record(

@@ -23,8 +23,15 @@ export interface Frame {
 }
 
 export function encodeFrame(id: number, head: FrameHead, body = ''): string {
-  const text = `${id}${JSON.stringify(head)}`;
+  const text = `${id}${headText(head)}`;
   return body === '' ? text : `${text}\n${body}`;
+}
+
+/** Writes the two most frequent heads by hand, because JSON.stringify is slow to start. */
+function headText(head: FrameHead): string {
+  if (head.t === 'data' && head.n === undefined) return '{"t":"data"}';
+  if (head.t === 'answer' && head.h === undefined && head.c === 200) return '{"t":"answer","c":200}';
+  return JSON.stringify(head);
 }
 
 export function decodeFrame(payload: string): Frame {
