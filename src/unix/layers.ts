@@ -21,6 +21,9 @@ export const WHITEOUT = '.wh.';
 export const isMark = (path: string, text: string): boolean =>
   path.includes(`/${WHITEOUT}`) || (text !== '' && path.endsWith(`/${DIRECTORY_MARK}`));
 
+const isWithin = (path: string, directory: string): boolean =>
+  path.length > directory.length ? path[directory.length] === '/' && path.startsWith(directory) : path === directory;
+
 /**
  * Finds a path without links in the image's files, in the changes on the host's disk above them, or in a mounted volume. A removed file of
  * the image leaves a white-out, as in overlayfs.
@@ -81,29 +84,34 @@ export class Layers {
   readFile(path: string): string | undefined {
     const written = this.#disk.read(this.hostPath(path));
     if (written !== undefined) return written;
-    if (this.mountOf(path) !== undefined || this.#isWhitedOut(path)) return undefined;
-    return this.#lower.get(path);
+    return this.#lower.has(path) && this.#showsImage(path) ? this.#lower.get(path) : undefined;
   }
 
   isDirectory(path: string): boolean {
-    const prefix = `${path}/`;
-    if (this.#mounts.some((mount) => mount.containerPath === path || mount.containerPath.startsWith(prefix)))
-      return true;
+    if (this.#mounts.some(({ containerPath }) => isWithin(containerPath, path))) return true;
     const host = this.hostPath(path);
     if (isMachineDirectory(host)) return true;
     if (this.#disk.read(`${host}/${DIRECTORY_MARK}`) !== undefined) return true;
-    const ofImage = this.mountOf(path) === undefined && !this.#isWhitedOut(path);
-    if (ofImage && STANDARD_DIRECTORIES.has(path)) return true;
-    if (this.#disk.list(`${host}/`).length > 0) return true;
-    return ofImage && [...this.#lower.keys()].some((file) => file.startsWith(prefix));
+    if ((STANDARD_DIRECTORIES.has(path) || this.#hasLowerBelow(path)) && this.#showsImage(path)) return true;
+    return this.#disk.list(`${host}/`).length > 0;
   }
 
   inLower(path: string): boolean {
-    return this.#lower.has(path) || [...this.#lower.keys()].some((file) => file.startsWith(`${path}/`));
+    return this.#lower.has(path) || this.#hasLowerBelow(path);
+  }
+
+  #hasLowerBelow(path: string): boolean {
+    for (const file of this.#lower.keys()) if (file.length > path.length && isWithin(file, path)) return true;
+    return false;
+  }
+
+  /** Reads the disk once for each level of the path, so ask only about paths that the image has. */
+  #showsImage(path: string): boolean {
+    return this.mountOf(path) === undefined && !this.#isWhitedOut(path);
   }
 
   mountOf(path: string): MountPoint | undefined {
-    return this.#mounts.find(({ containerPath }) => path === containerPath || path.startsWith(`${containerPath}/`));
+    return this.#mounts.find(({ containerPath }) => isWithin(path, containerPath));
   }
 
   hostPath(path: string): string {

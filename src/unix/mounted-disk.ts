@@ -1,3 +1,4 @@
+import { memoize } from '../lib/memoize.ts';
 import type { Disk, Env } from '../sim/env.ts';
 import { FileError, FileSystem, resolvePath } from './file-system.ts';
 import { Layers } from './layers.ts';
@@ -10,8 +11,9 @@ export function mountedDisk(env: Env, { rootfs = '', mounts = [], readOnlyRoot =
   const noteFailure = fileFailureNotes(env);
   const files = new FileSystem(disk, rootfs, new Map(), mounts);
   const layers = new Layers(disk, rootfs, new Map(), files.mounts);
-  const onHost = (path: string): string => layers.hostPath(resolvePath('/', path)) + (path.endsWith('/') ? '/' : '');
-  const isReadOnly = (path: string): boolean => layers.mountOf(resolvePath('/', path))?.readonly ?? readOnlyRoot;
+  // etcd appends to the same file for every write.
+  const onHost = memoize((path) => layers.hostPath(resolvePath('/', path)) + (path.endsWith('/') ? '/' : ''));
+  const isReadOnly = memoize((path) => layers.mountOf(resolvePath('/', path))?.readonly ?? readOnlyRoot);
   return {
     get full() {
       return disk.full;

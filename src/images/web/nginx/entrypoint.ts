@@ -103,7 +103,6 @@ async function substitute(task: Task): Promise<number> {
   const setting = (name: string, usual: string): string => vars.get(`NGINX_ENVSUBST_${name}`) || usual;
   const folder = task.path(setting('TEMPLATE_DIR', '/etc/nginx/templates'));
   const suffix = setting('TEMPLATE_SUFFIX', '.template');
-  const filter = patternOf(setting('FILTER', '.'), false);
   const output = task.path(setting('OUTPUT_DIR', '/etc/nginx/conf.d'));
   if (fs.kind(folder) === 'directory' && fs.writeProblem(output) !== undefined) {
     await log(task, `${SUBSTITUTE}: ERROR: ${folder} exists, but ${output} is not writable`);
@@ -112,6 +111,7 @@ async function substitute(task: Task): Promise<number> {
   for (const from of filesIn(fs, folder).filter((path) => path.endsWith(suffix))) {
     const to = task.path(output + from.slice(folder.length, -suffix.length));
     await log(task, `${SUBSTITUTE}: Running envsubst on ${from} to ${to}`);
+    const filter = patternOf(setting('FILTER', '.'), false);
     const text = fs.read(from).replace(/\$\{(\w+)\}|\$(\w+)/g, (whole, braced?: string, bare?: string) => {
       const name = braced ?? bare ?? '';
       return filter?.test(name) === true ? (vars.get(name) ?? whole) : whole;

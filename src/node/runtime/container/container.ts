@@ -1,4 +1,5 @@
 import type { SecurityContext } from '../../../api/protocols/cri.ts';
+import { memoizeWeakly } from '../../../lib/memoize.ts';
 import { contentFiles, type ImageContent } from '../../../oci/catalogue.ts';
 import { SECOND, type Env } from '../../../sim/env.ts';
 import type { Exchange } from '../../../sim/net/http.ts';
@@ -63,7 +64,19 @@ export interface ContainerArgs {
   readonly firstPid?: number | undefined;
 }
 
-export function imageFiles(content: ImageContent, args: ContainerArgs): Map<string, string> {
+const catalogueFiles = memoizeWeakly((_: ImageContent) => new Map<string, ReadonlyMap<string, string>>());
+
+/** All containers of a catalogue image share its files. */
+export function imageFiles(content: ImageContent, args: ContainerArgs): ReadonlyMap<string, string> {
+  if (Object.keys(args.files).length > 0) return collectFiles(content, args);
+  const variants = catalogueFiles(content);
+  const variant = JSON.stringify([args.workload.origin, args.version, args.distribution]);
+  const files = variants.get(variant) ?? collectFiles(content, args);
+  variants.set(variant, files);
+  return files;
+}
+
+function collectFiles(content: ImageContent, args: ContainerArgs): ReadonlyMap<string, string> {
   const files = {
     ...systemFiles(content.commands, args.distribution),
     ...contentFiles(content, args.workload.origin, args.version, args.distribution),
