@@ -1,5 +1,6 @@
 // Decodes JSON into the form that the server stores: only known fields, without the zeros that Go omits.
 import { isObject, setOwn } from '../lib/json.ts';
+import { memoize } from '../lib/memoize.ts';
 import { parseTime, formatMicroTime, formatTime } from '../lib/time.ts';
 import { decodeBase64Error } from '../lib/base64.ts';
 import { disabledFields, knowsField } from './availability.ts';
@@ -331,11 +332,14 @@ function quantity(value: unknown, milli = false): string {
   }
 }
 
+/** A busy cluster writes the same second many times. */
+const microsOf = memoize(parseTime);
+
 function instant(value: unknown, format: (micros: number) => string, layout: string): string {
   if (typeof value !== 'string') {
     throw new DecodeError(`json: cannot unmarshal ${jsonKind(value)} into Go value of type string`);
   }
-  const micros = parseTime(value);
+  const micros = microsOf(value);
   if (micros !== undefined) return format(micros);
   throw new DecodeError(`parsing time ${quote(value)} as ${quote(layout)}: cannot parse ${quote(value)} as "2006"`);
 }

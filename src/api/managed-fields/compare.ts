@@ -1,5 +1,6 @@
 // Finds the fields that an update adds, changes and removes. Models structured-merge-diff/typed/compare.go.
 import { deepEqual, isObject } from '../../lib/json.ts';
+import { memoize } from '../../lib/memoize.ts';
 import type { FieldSet } from './field-set.ts';
 import { asMember, EMPTY_SET, setOf } from './field-set.ts';
 import type { Structure } from './structure.ts';
@@ -56,6 +57,9 @@ function compareValues(
   return inner;
 }
 
+/** Engines look up a string that has been a key before much faster than an equal new one. */
+const fieldElement = memoize((name) => `f:${name}`);
+
 /** Compares the members of a struct or map. */
 function compareMembers(
   structure: Structure,
@@ -70,7 +74,7 @@ function compareMembers(
     const next = memberOf(structure, name);
     if (next === undefined) return;
     found.add(
-      `f:${name}`,
+      fieldElement(name),
       compareValues(next, memberValue(before, name, structure), memberValue(after, name, structure), inner),
     );
   };
