@@ -3,13 +3,14 @@ import { openRecording } from './open-recording.ts';
 import { optionsOf } from './options.ts';
 import { ownRun } from './own-run.ts';
 import type { Page } from './page.ts';
-import { parsePicture, type SavedPicture } from './saved-picture.ts';
+import { mayHavePicture, parsePicture, type SavedPicture } from './saved-picture.ts';
 import type { SavedRun } from './saved-run.ts';
 import { readPicture, readSavedRun } from './saved-runs.ts';
 
 /** Replays a saved run, behind its picture if it has one. The editor has its files at once. */
 export async function continueRun(page: Page, saved: SavedRun): Promise<void> {
-  openSaved(page, saved, await pictureFor(saved));
+  // Without a picture to read, the run opens before the user's next click.
+  openSaved(page, saved, mayHavePicture(saved.recording) ? await pictureFor(saved) : undefined);
 }
 
 /** After a reload, the tab's own run continues unasked if it can be shown at once. Resolves to false otherwise. */

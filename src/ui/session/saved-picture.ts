@@ -7,7 +7,7 @@ import type { World } from '../../observe/model/world.ts';
 import { MAX_RECENT_LOADS } from '../../observe/selectors/browser.ts';
 import { BUILD } from '../../sim/build.ts';
 import { LOOKAHEAD, MINUTE } from '../../sim/env.ts';
-import type { SessionStatus } from '../../sim/session.ts';
+import type { Recording, SessionStatus } from '../../sim/session.ts';
 import type { ViewState } from '../stores/view-store.ts';
 import type { RunState, RunStores } from './run-state.ts';
 import type { Heard, Terminals } from './terminals.ts';
@@ -62,6 +62,9 @@ export function newsOf({ output, world, view }: SavedPicture): string {
   const lastOutput = output.heard.reduce((last, { at }) => Math.max(last, at), 0);
   return JSON.stringify([lastOutput, [...world.faults.keys()], view]);
 }
+
+export const mayHavePicture = (recording: Recording | string): boolean =>
+  typeof recording !== 'string' && recording.build === BUILD && recording.until >= MIN_LENGTH;
 
 export const parsePicture = (value: unknown): SavedPicture | undefined =>
   isObject(value) && value['format'] === FORMAT ? (value as unknown as SavedPicture) : undefined;

@@ -172,7 +172,7 @@ function endsInTime(work: Promise<unknown>): Promise<boolean> {
 
 const EARLY = 'The replay ended here. The run is paused, and you can take over.';
 const continuedText = ({ isPaused }: EarlierWork): string =>
-  isPaused ? 'Your run is back, and paused where you left off.' : 'Your run has resumed where you left off.';
+  `Your run is back where you left off.${isPaused ? ' It is still paused.' : ''}`;
 const ONE_THREAD =
   "This browser doesn't support nested module workers, so the whole cluster runs in one thread. Recent versions of Firefox, Chrome, Edge and Safari support them.";
 const A_PART = 'Part of the page';
