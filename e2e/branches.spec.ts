@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { instant } from '../src/observe/selectors/time-text.ts';
 import {
+  continueAfterReload,
   boxOf,
   choose,
   closeAllPages,
@@ -250,8 +251,7 @@ test('the dashboard starts the sixth branch, and a seventh is refused @sweep', a
 test('an autosave and a file keep all branches @sweep', async () => {
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('calm</b> day')]);
   await page.reload();
-  await button('Continue').click();
-  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
+  await continueAfterReload(page);
   await button('Branch A').click();
   await expect(row('B').getByRole('textbox')).toHaveValue('my <b>calm</b> day');
   await row('B').getByRole('button', { name: 'Compare with A' }).click();

@@ -67,6 +67,15 @@ export async function booted(page: Page): Promise<void> {
   await expect.poll(status, { timeout: BOOT_TIMEOUT, intervals: [200] }).toMatchObject({ running: true, speed: 1 });
 }
 
+/** Waits until a reloaded page has its run back. It only asks first if the run is too short for a picture. */
+export async function continueAfterReload(page: Page): Promise<void> {
+  const offer = page.getByRole('button', { name: 'Continue', exact: true });
+  const isBack = page.getByText('Your run is back where you left off.').first();
+  await expect(offer.or(isBack).first()).toBeAttached();
+  if (await offer.isVisible()) await offer.click();
+  await expect(isBack).toBeAttached();
+}
+
 /** Pastes a line into the front terminal and presses Enter. `insertText` would be lost after Escape, because xterm still waits for the key-up. */
 export async function pasteLine(page: Page, line: string): Promise<void> {
   const terminal = page.locator('.xterm:visible');

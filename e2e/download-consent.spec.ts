@@ -36,7 +36,7 @@ test('a shared link downloads nothing without consent, also after a reload', asy
   await page.goto('about:blank');
   await page.goto(`./${BARE}`);
   await page.getByRole('button', { name: 'Continue', exact: true }).click();
-  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
+  await expect(page.getByText('Your run is back where you left off.').first()).toBeAttached();
   await page.locator('.xterm:visible').click();
   await page.keyboard.type(`curl ${FILES}third\n`);
   await expect(question).toContainText(`${FILES}third`);

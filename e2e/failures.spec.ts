@@ -1,7 +1,7 @@
 // Nothing fails in silence, and each part fails alone. With PICTURES=folder, the tests save screenshots.
 import { readFileSync } from 'node:fs';
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { BARE, booted, choose, openCluster, pasteLine, run, showPanel } from './cluster-page.ts';
+import { continueAfterReload, BARE, booted, choose, openCluster, pasteLine, run, showPanel } from './cluster-page.ts';
 import { passTime, resumeRun, statusOf } from './session.ts';
 
 const TINY = '#controlPlanes=1&workers=1&placement=in-thread';
@@ -224,8 +224,7 @@ test('a missing file fails one panel, which loads when the file is back @sweep',
   await passTime(page, 3);
   const { now } = await statusOf(page);
   await Promise.all([page.waitForEvent('load'), button(page, 'Save and reload').click()]);
-  await button(page, 'Continue').click();
-  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
+  await continueAfterReload(page);
   await expect(cluster.terminal).toContainText('kept2');
   expect((await statusOf(page)).now).toBeGreaterThanOrEqual(now);
   await tab(page, 'Dashboard').click();

@@ -40,7 +40,7 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await page.reload();
   await expect(offerOf(page)).toContainText('last command: kubectl create configmap kept');
   await button(page, 'Continue').click();
-  await said(page, 'Your run has resumed where you left off.');
+  await said(page, 'Your run is back where you left off.');
   await run(cluster, 'clear; kubectl get configmap kept -o name; cat made.txt');
   await expect(cluster.terminal).toContainText(/configmap\/kept\s*first-tab/);
   await downloadsWithoutConsent(cluster);

@@ -64,7 +64,7 @@ test('a long run is back before its replay, rests while it is quiet, and keeps i
   await pasteLine(page, 'cat notes.txt | tr a-z A-Z');
   await expect(page.getByText('This will run as soon as').first()).toBeAttached();
   startHub();
-  await expect(page.getByText('Your run is back, and paused').first()).toBeAttached();
+  await expect(page.getByText('where you left off. It is still paused.').first()).toBeAttached();
   await expect(button(page, 'Run')).toBeVisible();
   await resumeRun(page);
   await expect(cluster.terminal).toContainText(/web created\s*laptop:~\$ cat notes.txt \| tr a-z A-Z\s*MY-NOTES/);
@@ -116,7 +116,7 @@ test('Undo is prepared during a long replay, and a run opens without its picture
   await autosaved(page);
 
   await page.reload();
-  await expect(page.getByText('Your run is back, and paused').first()).toBeAttached();
+  await expect(page.getByText('where you left off. It is still paused.').first()).toBeAttached();
   expect(page.workers().filter((worker) => /\/hub-/.test(worker.url()))).toHaveLength(2);
   await button(page, 'Undo').click();
   await expect(page.getByText(/Back at .* before: kubectl create configmap last/).first()).toBeAttached();
@@ -131,7 +131,7 @@ test('Undo is prepared during a long replay, and a run opens without its picture
   await storedKeys(other, true);
   await other.goto(`./${TINY}`);
   await button(other, 'Continue').click();
-  await expect(other.getByText('Your run is back, and paused').first()).toBeAttached();
+  await expect(other.getByText('where you left off. It is still paused.').first()).toBeAttached();
   await expect(other.locator('.xterm-rows:visible')).toContainText('NotFound');
   await autosaved(other);
 

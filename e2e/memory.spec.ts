@@ -59,6 +59,9 @@ test('a Deployment that outgrows the memory is paused and saved, also after a re
 
   await page.reload();
   await button(page, 'Continue').click();
+  // The run comes back paused, so it may need to grow a little more.
+  await expect(warning.or(page.getByText('It is still paused.')).first()).toBeAttached();
+  if (!(await warning.isVisible())) await resumeRun(page);
   await warning.getByRole('button', { name: 'Undo' }).click();
   await expect(page.getByText('Back before: kubectl scale').first()).toBeVisible();
   await page.waitForFunction(() => window.kubarium.session() !== undefined);

@@ -79,7 +79,7 @@ test.describe.serial('a shared run', () => {
     );
     await page.goto(`./${BARE}`);
     await button(page, 'Continue').click();
-    await said(page, 'Your run has resumed where you left off.');
+    await said(page, 'Your run is back where you left off.');
     await expect.poll(() => autosavesOf(page)).toEqual([expect.not.stringContaining('"ffffffff"')]);
     await pauseRun(page);
   });

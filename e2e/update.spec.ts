@@ -3,7 +3,7 @@ import { cp, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { BARE, booted, pasteLine, run, type ClusterPage } from './cluster-page.ts';
+import { continueAfterReload, BARE, booted, pasteLine, run, type ClusterPage } from './cluster-page.ts';
 import { serveDist, type Served } from './serve-dist.ts';
 import { autosavesOf, pauseRun, resumeRun } from './session.ts';
 
@@ -49,9 +49,8 @@ const offer = (page: Page) => page.getByRole('alert').filter({ hasText: 'A new v
 
 async function expectWorkAfterUpdate(page: Page): Promise<void> {
   await offer(page).getByRole('button', { name: 'Save and reload' }).click();
-  await page.getByRole('button', { name: 'Continue', exact: true }).click();
+  await continueAfterReload(page);
   await expect(page.locator('script[src^="./assets/new/"]')).toBeAttached();
-  await expect(page.getByText('Your run has resumed where you left off.').first()).toBeAttached();
   await expect(page.locator('[aria-busy="false"] > .xterm')).toBeVisible();
   await run(cluster, 'cat notes.txt');
   await expect(cluster.terminal).toContainText('kept2');
