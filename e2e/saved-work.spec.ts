@@ -53,7 +53,7 @@ test('later runs delete neither a run with a file nor one with a title', async (
   await rows.last().scrollIntoViewIfNeeded();
   await look(page, 'saved-runs');
   await rows.filter({ hasText: 'Week 3' }).getByRole('button', { name: 'Continue' }).click();
-  await said(page, 'Your run has resumed');
+  await said(page, 'Your run is back');
   await press(page, 'Share');
   await expect(page.getByLabel('Title')).toHaveValue('Week 3');
 });
@@ -171,7 +171,7 @@ test("a lab's link offers the student's work again, under the lab's title", asyn
   await expect(offerOf(again.page)).toContainText(/Lab 2: the shop · .*echo my-answer/);
   await look(again.page, 'lab-offer');
   await press(again.page, 'Continue');
-  await said(again.page, 'Your run has resumed');
+  await said(again.page, 'Your run is back');
   await again.type('clear; cat answer.txt');
   await expect(again.terminal).toContainText('my-answer');
   expect(again.page.url()).toContain('#lesson-text=');
@@ -219,7 +219,7 @@ test("an example shows each command once, and a replay doesn't show one that it 
   await pasteLine(page, 'echo too-early');
   await said(page, 'The recording is still being replayed.');
   await press(page, 'Resume the replay');
-  await said(page, 'Your run has resumed');
+  await said(page, 'Your run is back');
   await look(page, 'refused');
   await expect(page.locator('.xterm-rows:visible')).toContainText('echo mine');
   await expect(page.locator('.xterm-rows:visible')).not.toContainText('too-early');
