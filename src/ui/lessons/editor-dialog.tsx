@@ -26,7 +26,9 @@ import { openLesson } from './open-lesson.ts';
 import { usePlayer } from './player.ts';
 import { useCheck, type Check } from './use-check.ts';
 
-const textOfPage = (name: string): string => PAGES.find(({ file }) => file === name)?.text ?? '';
+/** The pane is too narrow for the page's pictures. */
+const textOfPage = (name: string): string =>
+  PAGES.find(({ file }) => file === name)?.text.replaceAll(/^!\[.*$/gm, '') ?? '';
 
 /** The parts of the manual beside the text. */
 const FORMAT = {
