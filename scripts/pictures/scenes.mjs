@@ -39,6 +39,7 @@ async function outage(studio) {
   await watch(4, 4, 900);
   await studio.frame(3_000);
   studio.saveAnimation('demo.gif');
+  await studio.press('Close the browser');
   await studio.press('Why?');
   await studio.picture('why');
   await studio.press('Close the inspector');

@@ -6,8 +6,9 @@ import { PNG } from 'pngjs';
 
 /** Milliseconds in which the page draws a change. */
 const DRAWING = 700;
-/** A screenshot has no pointer, and a toast would hide a part of the picture. */
-const STYLE = '[class*=toast], [role=tooltip], div:has(> [role=tooltip]) { visibility: hidden }';
+/** A screenshot has no pointer, a toast would hide a part of the picture, and only the script needs the clock paused. */
+const HIDDEN = '[class*=toast], [role=tooltip], div:has(> [role=tooltip]), b[role=status], [class*=waiting] p + p';
+const STYLE = `${HIDDEN} { visibility: hidden }`;
 const TRANSPARENT = 255;
 const LOSSLESS = ['-quiet', '-lossless', '-exact', '-m', '5', '-q', '100'];
 
@@ -53,7 +54,8 @@ export class Studio {
 
   async type(line) {
     await this.page.evaluate(() => globalThis.kubarium.session().resume());
-    await this.page.locator('.xterm:visible').click();
+    // A click could hit an address and open it.
+    await this.page.locator('.xterm:visible .xterm-helper-textarea').focus();
     await this.page.keyboard.insertText(line);
     await this.page.keyboard.press('Enter');
     await this.page.locator('[aria-busy=false] > .xterm:visible').waitFor();
