@@ -7,11 +7,22 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
-import { BARE, booted, choose, dropFault, openCluster, RUNNING_PODS, SMALL } from './cluster-page.ts';
+import {
+  BARE,
+  booted,
+  choose,
+  continueAfterReload,
+  dropFault,
+  openCluster,
+  openPaused,
+  run,
+  RUNNING_PODS,
+  SMALL,
+} from './cluster-page.ts';
 import { openProxy } from './kubectl-proxy.ts';
 import { waitForOutput } from './processes.ts';
 import { replayInNode } from './replay.ts';
-import { recordingOf, statusOf } from './session.ts';
+import { autosavesOf, passTime, recordingOf, resumeRun, statusOf } from './session.ts';
 
 const clients = '.cache/clients';
 const kubectlPath = process.env['KUBECTL'] ?? join(clients, 'kubectl');
@@ -214,6 +225,33 @@ test('a new run gets the gateway, and a run without a gateway says so @sweep', a
   await expect(page.locator('[data-target="machine:door"]')).toHaveCount(0);
   await page.keyboard.press('u');
   await expect(page.locator('[data-gateway="without"]')).toBeVisible();
+});
+
+test('kubectl wakes a resting cluster, and reaches the Undo of a reloaded run @sweep', async ({ page }) => {
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const shell = new Shell(await connectDialog(page, 'yours'));
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => localStorage.setItem('kubarium.threads', 'workers'));
+  await passTime(page, 300);
+  await resumeRun(page);
+  await page.evaluate(() => Object.defineProperty(document, 'hidden', { value: true }));
+  const resting = page.getByRole('region', { name: 'Resting' });
+  await expect(resting).toBeVisible();
+  expect(await shell.kubectl('create', 'configmap', 'first')).toMatchObject({ code: 0 });
+  await expect(resting).toHaveCount(0);
+  await run(cluster, 'kubectl create configmap last');
+  await expect.poll(async () => (await autosavesOf(page)).join()).toContain('configmap last');
+
+  await page.reload();
+  await continueAfterReload(page);
+  const names = async (): Promise<string> => (await shell.kubectl('get', 'configmaps', '-o', 'name')).text;
+  await expect.poll(names).toContain('configmap/last');
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect.poll(names).toMatch(/^configmap\/first\nconfigmap\/kube-root-ca.crt\n$/);
+  await page.getByRole('button', { name: 'Branch B', exact: true }).click();
+  await page.getByRole('dialog').getByRole('button', { name: /^Show/ }).first().click();
+  await expect.poll(names).toContain('configmap/last');
 });
 
 test.describe('in a browser that has never had the token', () => {
