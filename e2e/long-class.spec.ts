@@ -111,6 +111,7 @@ test('a cluster does not rest while something is going on @sweep', async ({ page
 test('Undo is prepared during a long replay, and a run opens without its picture too @sweep', async ({ page }) => {
   const cluster = await openPaused(page, TINY);
   await page.evaluate(() => localStorage.setItem('kubarium.threads', 'workers'));
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
   await passTime(page, 300);
   await run(cluster, 'kubectl create configmap last');
   await autosaved(page);

@@ -232,6 +232,7 @@ test('kubectl wakes a resting cluster, and reaches the Undo of a reloaded run @s
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
   await page.evaluate(() => localStorage.setItem('kubarium.threads', 'workers'));
+  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 }));
   await passTime(page, 300);
   await resumeRun(page);
   await page.evaluate(() => Object.defineProperty(document, 'hidden', { value: true }));

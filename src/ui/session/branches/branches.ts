@@ -7,6 +7,7 @@ import type { BranchId, InputAction } from '../../../sim/session.ts';
 import { instant } from '../../../observe/selectors/time-text.ts';
 import { isGuided } from '../../stores/view-store.ts';
 import { isPast } from '../../stores/trace-store.ts';
+import { device } from '../device.ts';
 import { REPLAYING, tell } from '../messages.ts';
 import type { Page } from '../page.ts';
 import { isLarge } from '../placement.ts';
@@ -36,6 +37,9 @@ const SLEEP_TIMEOUT = 60_000;
 const LONG_REPLAY = 5 * MINUTE;
 const FULL = `A run can have at most ${stored.BRANCH_IDS.length} branches. Delete one and try again.`;
 const HANGS = 'The simulation is not responding, so no other branch can run now.';
+
+/** A replay and the page keep two processors busy, so a standby on one of those would delay the user's first action. */
+const hasSpareProcessor = (): boolean => usesWorkers() && (device().hardwareConcurrency ?? 1) > 2;
 
 const known = new WeakMap<Page, Branches>();
 
@@ -280,7 +284,7 @@ export class Branches {
       // A second copy of a large cluster would cost too much memory.
       const isWanted = !isLarge(parseTopology(run.options.topology)) && isReadOnly !== true;
       const mayStart = replaying
-        ? usesWorkers() && (last?.at ?? 0) >= LONG_REPLAY
+        ? hasSpareProcessor() && (last?.at ?? 0) >= LONG_REPLAY
         : arriving === undefined || isRestoring;
       const waits = isWanted && last !== undefined && mayStart;
       this.#standby.aim(waits ? aimAt(run, last.at, must(this.#page.hub)) : undefined);
