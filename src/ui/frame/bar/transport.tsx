@@ -87,13 +87,16 @@ function Clock({ past }: { readonly past: boolean }): ReactNode {
 function ReachedSpeed({ chosen }: { readonly chosen: number }): ReactNode {
   const run = useRun();
   const [text, setText] = useState('');
+  // The run counts as running in both cases, but its clock is meant to stand still.
+  const isStill = useRunState(({ isResting, isRestoring }) => isResting === true || isRestoring === true);
   useEffect(() => {
+    if (isStill) return undefined;
     let samples: readonly Sample[] = [];
     const timer = setInterval(() => {
       samples = [...samples, { wall: performance.now(), now: run.trace.getState().status.now }].slice(-MAX_SAMPLES);
       setText(reachedText(samples, chosen));
     }, SAMPLE_GAP);
     return () => clearInterval(timer);
-  }, [run, chosen]);
-  return <span className={css.reached}>{text}</span>;
+  }, [run, chosen, isStill]);
+  return <span className={css.reached}>{isStill ? '' : text}</span>;
 }
