@@ -82,6 +82,7 @@ test('a long run is back before its replay, rests while it is quiet, and keeps i
 });
 
 test('a cluster does not rest while something is going on @sweep', async ({ page }) => {
+  await page.clock.install();
   const cluster = await openPaused(page, TINY);
   await passTime(page, 40);
   const staysAwake = async (): Promise<void> => {
@@ -103,6 +104,8 @@ test('a cluster does not rest while something is going on @sweep', async ({ page
   await page.getByRole('tab', { name: 'Explore' }).click();
   await hide(page, true);
   await expect(resting(page)).toBeVisible();
+  await page.clock.runFor(2_000);
+  await expect(page.getByText(/^runs at /)).toHaveCount(0);
   await hide(page, false);
   await page.keyboard.press('Shift');
   await expect(resting(page)).toHaveCount(0);
@@ -143,4 +146,21 @@ test('Undo is prepared during a long replay, and a run opens without its picture
     .getByRole('button', { name: /^Delete/ })
     .click();
   await expect.poll(() => storedKeys(other)).toEqual([]);
+});
+
+test('a full storage loses its pictures, so that the work is saved @sweep', async ({ page }) => {
+  const cluster = await openPaused(page, TINY);
+  await run(cluster, 'echo first');
+  await passTime(page, 130);
+  await autosaved(page);
+  await page.evaluate(() => {
+    const { put } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.put = () => {
+      IDBObjectStore.prototype.put = put;
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await run(cluster, 'echo second');
+  await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('echo second')]);
+  await expect.poll(() => storedKeys(page)).toHaveLength(1);
 });
