@@ -4,9 +4,12 @@ import type { Delivery, EventResult } from '../wire.ts';
 import { createHop } from './hop.ts';
 import type { Follower, WindowOutcome } from './placement.ts';
 
+/** Each collection marks the heap of a whole cluster, so at a worker's rate they would take a fifth of a long replay. */
+const COLLECT_EVERY = 50_000;
+
 /** Runs everything in this thread, for tests and replay. */
 export function createInThread(programs: ProgramTable): Follower {
-  const runner = new ProcessRunner(programs, createHop());
+  const runner = new ProcessRunner(programs, createHop(), COLLECT_EVERY);
   const groups = new Map<string, number>();
   let inWindow = false;
   /** Workers that were terminated during the current window. Its outcome reports them as lost. */

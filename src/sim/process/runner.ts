@@ -33,13 +33,15 @@ export class ProcessRunner {
   /** Processes with pending microtasks. */
   readonly #unsettled = new Set<ProcessState>();
   readonly #envHost: EnvHost;
-  readonly #collect = createCollector(10_000);
+  readonly #collect: (work: number) => void;
   #observed = true;
   #choices: Choices = {};
 
-  constructor(programs: ProgramTable, hop: Hop) {
+  /** `collectEvery`: the number of deliveries between two garbage collections. */
+  constructor(programs: ProgramTable, hop: Hop, collectEvery = 10_000) {
     this.#programs = programs;
     this.#hop = hop;
+    this.#collect = createCollector(collectEvery);
     this.#envHost = {
       observed: () => this.#observed,
       unsettled: (state) => this.#unsettled.add(state),
