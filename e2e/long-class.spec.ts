@@ -153,14 +153,27 @@ test('a full storage loses its pictures, so that the work is saved @sweep', asyn
   await run(cluster, 'echo first');
   await passTime(page, 130);
   await autosaved(page);
+  const pictures = () =>
+    page.evaluate(
+      () =>
+        new Promise((resolve) => {
+          const opening = indexedDB.open('kubarium');
+          opening.onsuccess = () => {
+            const reading = opening.result.transaction('runs').objectStore('runs').getAll();
+            reading.onsuccess = () => resolve(reading.result.filter(({ picture }) => picture).length);
+          };
+        }),
+    );
+  await expect.poll(pictures).toBe(1);
   await page.evaluate(() => {
     const { put } = IDBObjectStore.prototype;
-    IDBObjectStore.prototype.put = () => {
+    IDBObjectStore.prototype.put = function (value) {
+      if ('picture' in value) return put.call(this, value);
       IDBObjectStore.prototype.put = put;
       throw new DOMException('full', 'QuotaExceededError');
     };
   });
   await run(cluster, 'echo second');
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('echo second')]);
-  await expect.poll(() => storedKeys(page)).toHaveLength(1);
+  await expect.poll(pictures).toBe(0);
 });
