@@ -50,6 +50,7 @@ async function outage(studio) {
 }
 
 async function causes(studio) {
+  await studio.page.setViewportSize({ width: 1280, height: 900 });
   await studio.open('example=opening');
   await studio.press('Close the browser');
   await studio.type(
@@ -59,7 +60,7 @@ async function causes(studio) {
   await studio.type('kubectl -n kube-system delete pod -l k8s-app=kube-dns');
   await studio.pass(45);
   await studio.press('Why?');
-  await studio.page.getByText('Proven by replay').scrollIntoViewIfNeeded();
+  await studio.page.getByText('Proven by replay').evaluate((verdict) => verdict.scrollIntoView({ block: 'center' }));
   await studio.picture('cause-search');
 }
 
@@ -178,6 +179,7 @@ async function tools(studio) {
 
 async function lesson(studio) {
   await studio.open('lesson=services');
+  await studio.press('Close the browser');
   await studio.type('kubectl get pods --show-labels');
   await studio.picture('work');
   await studio.press('Course');
@@ -204,6 +206,7 @@ async function operator(studio) {
   await studio.picture('custom-resource');
   await studio.press('Next');
   await page.locator('.monaco-editor .view-line').first().waitFor();
+  await studio.choose('Enlarge', 'More panels');
   await studio.picture('javascript');
 }
 
@@ -235,6 +238,7 @@ async function poll(studio) {
   await studio.press('Ask a question');
   await studio.page.getByRole('textbox', { name: 'Question' }).fill('Will the visitors notice?');
   await studio.press('Ask');
+  await studio.press('Run');
   await studio.picture('class');
 }
 
