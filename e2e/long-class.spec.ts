@@ -60,6 +60,7 @@ test('a long run is back before its replay, rests while it is quiet, and keeps i
   await expect(story(page)).toContainText(/Restoring your run: 0:00 of \d/);
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
   await expect(cluster.terminal).toContainText('deployment.apps/web created');
+  await expect(page.getByRole('region', { name: 'timeline' })).toContainText('create deployment');
   await expect(page.getByRole('group', { name: 'records pane' })).toContainText('as soon as the replay has finished');
   await pasteLine(page, 'cat notes.txt | tr a-z A-Z');
   await expect(page.getByText('This will run as soon as').first()).toBeAttached();

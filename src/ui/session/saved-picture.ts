@@ -79,7 +79,10 @@ function drawnHistory(history: History): Partial<History> {
   const causes = new Map(
     trips.items.flatMap(({ cause = '' }) => history.causes.get(cause) ?? []).map((cause) => [cause.id, cause]),
   );
-  return { faults, elections, notices, deletions, visits, writes, pageLoads, pages, browserStates, trips, causes };
+  // One write is enough for a command's flag on the timeline.
+  const typed = history.commands.items.map((command) => ({ ...command, writes: command.writes.slice(-1) }));
+  const timeline = { faults, elections, notices, visits, writes, commands: { ...history.commands, items: typed } };
+  return { ...timeline, deletions, pageLoads, pages, browserStates, trips, causes };
 }
 
 function newest<T>({ limit, items, dropped }: Ring<T>, count: number): Ring<T> {
