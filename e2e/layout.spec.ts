@@ -184,6 +184,13 @@ test('Work has the editor beside the terminal, which never both clips and wraps 
   await run(cluster, 'echo $(seq 100)');
   await expect(rows.filter({ hasText: /^1 2 3/ })).not.toContainText('100');
   await expect(screen).not.toHaveAttribute('data-clipped');
+  await choose(page, 'Enlarge', 'More panels');
+  const shrink = page.getByRole('button', { name: 'Shrink' });
+  for (const across of [1024, 1280]) {
+    await page.setViewportSize({ width: across, height: 720 });
+    await expect(shrink).toBeInViewport({ ratio: 1 });
+  }
+  await shrink.click();
   await page.getByRole('button', { name: 'Close the editor' }).click();
   await expect.poll(() => width(screen)).toBe(1280);
   await page.getByRole('tab', { name: 'Explore' }).click();

@@ -81,7 +81,7 @@ export function PaneTabs(props: PaneProps & { readonly front: Front }): ReactNod
           >
             {isFirstScreen ? '' : 'More'}
           </CommandMenu>
-          {front === 'terminal' && !isPlain && <FollowButton kind="command" />}
+          {front === 'terminal' && !isPlain && !isLarge && <FollowButton kind="command" />}
           <span className={css.spacer} />
         </>
       )}
