@@ -122,10 +122,11 @@ function withTitleAndView({ title: _title, ...recording }: Recording, title: str
   };
 }
 
-/** A replay keeps the state that its run was saved in. */
+/** A replay keeps the state that its run was saved in. A simulation that stopped on an error wasn't paused. */
 function isPausedRun({ state, trace, work }: Run): boolean {
-  const { replaying, isRestoring } = state.getState();
-  return replaying || isRestoring ? work.earlier?.isPaused === true : !trace.getState().live.status.running;
+  const { replaying, isRestoring, failure } = state.getState();
+  if (replaying || isRestoring) return work.earlier?.isPaused === true;
+  return failure === undefined && !trace.getState().live.status.running;
 }
 
 /** Saves an opened run with all its branches. The files are those of the shown branch. */
