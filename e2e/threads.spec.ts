@@ -1,6 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { devices, expect, test, type Page } from '@playwright/test';
-import { booted, choose, closeAllPages, openCluster, run } from './cluster-page.ts';
+import { booted, choose, closeAllPages, continueAfterReload, openCluster, run } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
 import { serveDist } from './serve-dist.ts';
 import { passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
@@ -46,7 +46,8 @@ test('workers end in a long hurry and come back, and the user can choose one thr
   expect(replayInNode(recording, 'in-thread')).toMatchObject({ hash: recording.hash, same: true });
 
   await page.reload();
-  await booted(page);
+  await continueAfterReload(page);
+  await resumeRun(page);
   await choose(page, 'Threads');
   await expect(dialog.getByRole('radio', { name: /^One thread/ })).toBeChecked();
   await expect(dialog.getByRole('status')).toHaveText('The cluster is running in one thread.');
