@@ -134,7 +134,11 @@ export async function cpuShare(browser, ms) {
 export async function untilInWorkers(page, timeout = TAKES_OVER_MS) {
   const end = performance.now() + timeout;
   const placement = () => page.evaluate(async () => (await globalThis.kubarium.session().status()).placement);
-  while ((await placement()) !== 'workers' && performance.now() < end) await sleep(250);
+  while ((await placement()) !== 'workers' && performance.now() < end) {
+    // An untouched cluster would rest.
+    await page.keyboard.press('Shift');
+    await sleep(250);
+  }
 }
 
 /** The CPU that the default cluster takes while nobody does anything. */
