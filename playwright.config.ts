@@ -8,6 +8,7 @@ const port = Number(process.env['E2E_PORT'] ?? 4398);
 /** The built page in Chromium. `PAGE` names another address where it is served already. */
 export default defineConfig({
   testDir: 'e2e',
+  testMatch: '*.spec.ts',
   grep: titlePattern('browser', selectedTiers()),
   forbidOnly: process.env['TEST_TIERS'] !== undefined,
   reporter: [['list'], ['./scripts/test/browser-summary.ts']],

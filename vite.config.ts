@@ -125,6 +125,7 @@ export default defineConfig({
   test: {
     include: unitTestFiles(selectedTiers()).map(bundleOf),
     testNamePattern: titlePattern('unit', selectedTiers()),
+    alias: { '@playwright/test': at('./e2e/page/harness/expect.ts') },
     setupFiles: ['scripts/test/oldest-node.ts'],
     exclude: [],
     server: { deps: { external: [/\/\.cache\/tests\/shared\//] } },

@@ -13,15 +13,17 @@ export function selectedTiers({ TEST_TIERS, FULL_TESTS }: NodeJS.ProcessEnv = pr
 /** The tiers that a file's tests can belong to. With more than one, the tag in each test's title decides. */
 export function tiersOfFile(path: string): readonly Tier[] {
   if (/^e2e\/[^/]+\.spec\.ts$/.test(path)) return TIERS;
-  if (!/^src\/.+\.test\.tsx?$/.test(path)) return [];
+  if (!/^(?:src|e2e\/page)\/.+\.test\.tsx?$/.test(path)) return [];
   return path.includes('.full.test.') ? ['ci', 'sweep'] : ['quick'];
 }
 
-/** The unit test files of these tiers, such as `src/lib/heap.test.ts`. The paths have forward slashes on Windows too, because they become globs. */
+/** The unit and page test files of these tiers, such as `src/lib/heap.test.ts`. The paths have forward slashes on Windows too, because they become globs. */
 export function unitTestFiles(tiers: readonly Tier[]): string[] {
-  return readdirSync(new URL('../../src', import.meta.url), { recursive: true, encoding: 'utf8' })
-    .map((path) => `src/${path.replaceAll('\\', '/')}`)
-    .filter((path) => tiersOfFile(path).some((tier) => tiers.includes(tier)));
+  const filesIn = (folder: string): string[] =>
+    readdirSync(new URL(`../../${folder}`, import.meta.url), { recursive: true, encoding: 'utf8' }).map(
+      (path) => `${folder}/${path.replaceAll('\\', '/')}`,
+    );
+  return ['src', 'e2e/page'].flatMap(filesIn).filter((path) => tiersOfFile(path).some((tier) => tiers.includes(tier)));
 }
 
 /** How many of a tier's files belong to a shard. `LongestFirst` deals them out in turn. */
