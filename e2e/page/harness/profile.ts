@@ -23,6 +23,8 @@ export class Profile {
   readonly device: object;
   readonly random: () => number;
   clipboard = '';
+  /** The page that a server sends for an address without a file name. */
+  frontPage = (_url: URL): string => 'index';
   /** Changes the HTML of a page, as its server would. */
   serve = (html: string, _url: URL): string => html;
   openSocket = (url: string, _protocols: string[], _realm: Realm | undefined): unknown => {

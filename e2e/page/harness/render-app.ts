@@ -52,7 +52,7 @@ let load: ReturnType<typeof createLoader> | undefined;
 
 export function renderApp(tab: Surroundings, type: NavigationType): RenderedApp {
   const { url } = tab.address;
-  const entry = /(\w+)\.html$/.exec(url.pathname)?.[1] ?? 'index';
+  const entry = /(\w+)\.html$/.exec(url.pathname)?.[1] ?? tab.profile.frontPage(url);
   const happy = new GlobalWindow({
     url: url.href,
     ...tab.viewport,
