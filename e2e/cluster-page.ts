@@ -15,6 +15,9 @@ export interface ClusterPage {
 /** A cluster for tests of the page that need neither a second control plane nor a worker of its own for each machine. It boots in a third of the time. */
 export const SMALL = '#controlPlanes=1&workers=2&placement=in-thread';
 
+/** The smallest cluster that runs Pods. */
+export const ONE_WORKER = '#controlPlanes=1&workers=1&placement=in-thread';
+
 /** For tests that need no Kubernetes, such as those of dialogs and saved files. Bare machines have nothing to boot. */
 export const BARE = '#bare=true&controlPlanes=1&workers=1&placement=in-thread';
 
