@@ -112,6 +112,16 @@ define(Element.prototype, {
 });
 define(HTMLCanvasElement.prototype, { getContext: () => blankCanvas });
 
+// A frame runs no script, so this shows the pages that the laptop's browser sends to its frame.
+Object.defineProperty(happy.HTMLIFrameElement.prototype, 'contentWindow', {
+  get(this: HTMLIFrameElement) {
+    const { body, defaultView } = this.contentDocument ?? {};
+    if (!body || !defaultView) return null;
+    const postMessage = ({ html }: { html: string }): void => void (body.innerHTML = html);
+    return Object.assign(defaultView, { postMessage, getComputedStyle });
+  },
+});
+
 const { close } = HTMLDialogElement.prototype;
 define(HTMLDialogElement.prototype, {
   showModal() {

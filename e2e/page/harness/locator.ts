@@ -56,6 +56,11 @@ export abstract class Finder {
     return this.narrow(ivya.getByPlaceholderSelector(text, options));
   }
 
+  /** Only for reading the page in the laptop's browser. Its links, its forms and the sanitizer need a real browser. */
+  frameLocator(selector: string): Finder {
+    return this.narrow(selector, 'internal:control=enter-frame');
+  }
+
   protected narrow(...parts: readonly (string | false)[]): Locator {
     return new Locator(this.page(), [this.selector, ...parts].filter(Boolean).join(' >> '));
   }

@@ -14,7 +14,11 @@ export function find(selector: string): HTMLElement[] {
   // Browsers infer this from a cell's position, but ivya doesn't.
   for (const cell of document.querySelectorAll('th:not([scope])'))
     cell.setAttribute('scope', cell.closest('thead') ? 'col' : 'row');
-  return ivya.querySelectorAll(ivya.parseSelector(selector), document) as HTMLElement[];
+  const query = (part: string, root: Document | null | undefined) =>
+    root ? (ivya.querySelectorAll(ivya.parseSelector(part), root) as HTMLElement[]) : [];
+  const [outer = '', inFrame] = selector.split(' >> internal:control=enter-frame >> ');
+  const found = query(outer, document);
+  return inFrame === undefined ? found : query(inFrame, (found[0] as HTMLIFrameElement | undefined)?.contentDocument);
 }
 
 export const nameOf = (element: Element): string => aria.getElementAccessibleName(element, false);
