@@ -29,6 +29,8 @@ export class Clock {
   now = 0;
   /** The date at which the test began, in milliseconds since the Unix epoch. */
   epoch = Date.UTC(2027, 2, 1, 9);
+  /** While this is set, the date stands still and timers keep firing. */
+  fixedDate: number | undefined;
   /** The owner of the running task and of the microtasks that follow it. */
   current: Realm | undefined;
   readonly #tasks = new Heap<Task>((a, b) => a.at - b.at || a.id - b.id);
@@ -137,7 +139,7 @@ type Callback = (...args: unknown[]) => void;
 
 /** The timer functions and `Date` for the realm that `owner` returns. */
 export function timersOf(owner: () => Realm | undefined) {
-  const date = (): number => Math.floor(clock.epoch + clock.now);
+  const date = (): number => clock.fixedDate ?? Math.floor(clock.epoch + clock.now);
   const intervals = new Map<number, number>();
   const clear = (id: number): void => {
     clock.cancel(intervals.get(id) ?? id);

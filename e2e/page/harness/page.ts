@@ -180,6 +180,11 @@ export class Page extends Finder {
     },
   };
 
+  /** Changes the date for all pages of the test. */
+  readonly clock = {
+    setFixedTime: async (date: number) => void (clock.fixedDate = date),
+  };
+
   /** Whether the page would ask the user before it closes. */
   warnsBeforeUnload(): Promise<boolean> {
     return this.inPage(({ window }) => !window.dispatchEvent(new window.Event('beforeunload', { cancelable: true })));
