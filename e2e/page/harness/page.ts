@@ -160,8 +160,13 @@ export class Page extends Finder {
 
   /** Runs a function as a task of the page, and lets time pass until it has finished. */
   inPage<T>(run: (app: RenderedApp) => T): Promise<Awaited<T>> {
-    const { app } = this;
-    const result = new Promise<T>((resolve) => clock.after(app, 0, () => resolve((async () => run(app))() as T)));
+    // The tab may load another page before this task's turn.
+    const start = async (): Promise<T> => {
+      const { app } = this;
+      clock.current = app;
+      return run(app);
+    };
+    const result = new Promise<T>((resolve) => clock.after(undefined, 0, () => resolve(start())));
     return clock.wait(result, 'a function in the page') as Promise<Awaited<T>>;
   }
 

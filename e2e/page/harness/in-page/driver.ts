@@ -75,7 +75,7 @@ export function select(list: HTMLSelectElement, wanted: string): void {
 }
 
 export function upload(input: Element, files: File[]): void {
-  Object.defineProperty(input, 'files', { value: files, configurable: true });
+  Object.assign(input, { files });
   input.dispatchEvent(new Event('change', { bubbles: true }));
 }
 
@@ -148,4 +148,19 @@ class DragEvent extends MouseEvent {
   }
 }
 
-Object.assign(window, { DataTransfer, DragEvent });
+/** happy-dom's turns any file but its own into a string. */
+class FormDataWithFiles extends FormData {
+  readonly #form: HTMLFormElement | undefined;
+
+  constructor(form?: HTMLFormElement, submitter?: HTMLElement) {
+    super(form, submitter);
+    this.#form = form;
+  }
+
+  override get(name: string): FormDataEntryValue | null {
+    const field = this.#form?.querySelector<HTMLInputElement>(`input[type=file][name="${name}"]`);
+    return field?.files?.[0] ?? super.get(name);
+  }
+}
+
+Object.assign(window, { DataTransfer, DragEvent, FormData: FormDataWithFiles });
