@@ -217,8 +217,8 @@ export class Locator extends Finder {
     return this.#setChecked(false);
   }
 
-  selectOption(option: string | { readonly label: string }): Promise<void> {
-    const wanted = typeof option === 'string' ? option : option.label;
+  selectOption(option: string | { readonly label: string } | { readonly index: number }): Promise<void> {
+    const wanted = typeof option === 'string' ? option : 'label' in option ? option.label : option.index;
     return this.#act(({ driver }, element) => driver.select(element as HTMLSelectElement, wanted));
   }
 

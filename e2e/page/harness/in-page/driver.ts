@@ -68,8 +68,10 @@ export function insertText(data: string): void {
   setValue(field, value.slice(0, selectionStart) + data + value.slice(selectionEnd), { data, inputType: 'insertText' });
 }
 
-export function select(list: HTMLSelectElement, wanted: string): void {
-  const option = [...list.options].find(({ value, textContent }) => value === wanted || textContent === wanted);
+export function select(list: HTMLSelectElement, wanted: string | number): void {
+  const option = [...list.options].find(({ value, textContent }, index) =>
+    [value, textContent, index].includes(wanted),
+  );
   if (option === undefined) throw new Error(`The list has no option ${wanted}.`);
   setValue(list, option.value);
 }
@@ -116,6 +118,12 @@ addEventListener(
   },
   true,
 );
+
+// user-event lets Enter press buttons and links, but not a summary.
+addEventListener('keypress', ({ key, target, defaultPrevented }) => {
+  if (key === 'Enter' && !defaultPrevented && target instanceof HTMLElement && target.matches('summary'))
+    target.click();
+});
 
 /** happy-dom's takes only its own files, and its drag events have none. */
 class DataTransfer {
