@@ -1,6 +1,6 @@
 // The parts of Playwright's Locator that page tests use. ivya, which is Playwright's selector engine, finds the elements.
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import * as ivya from 'ivya';
 import { clock } from './clock.ts';
 import { modalOf } from './dom.ts';
@@ -223,8 +223,8 @@ export class Locator extends Finder {
   }
 
   setInputFiles(uploads: Upload | readonly Upload[]): Promise<void> {
-    const files = [uploads].flat().map((upload) => {
-      if (typeof upload === 'string') return new File([readFileSync(upload)], basename(upload));
+    const files = [uploads].flat().flatMap((upload) => {
+      if (typeof upload === 'string') return filesAt(upload);
       return new File([new Uint8Array(upload.buffer)], upload.name, { type: upload.mimeType });
     });
     return this.#act(({ driver }, element) => driver.upload(element, files), false);
@@ -255,6 +255,14 @@ export class Locator extends Finder {
     const { done } = await clock.retry(() => this.#page.inPage(start));
     await Promise.all([done, this.#page.act(() => undefined)]);
   }
+}
+
+/** A file, or all files in a folder. `folder` is the path from the folder that the user has chosen. */
+function filesAt(path: string, folder = ''): File[] {
+  const name = basename(path);
+  if (statSync(path).isDirectory())
+    return readdirSync(path).flatMap((entry) => filesAt(join(path, entry), `${folder}${name}/`));
+  return [Object.assign(new File([readFileSync(path)], name), { webkitRelativePath: folder && folder + name })];
 }
 
 function obstacleOf(element: HTMLElement, { driver, window }: RenderedApp): string | undefined {
