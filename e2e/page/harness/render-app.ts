@@ -77,7 +77,7 @@ export function renderApp(tab: Surroundings, type: NavigationType): RenderedApp 
   for (const [name, value] of Object.entries(tab.profile.navigator))
     Object.defineProperty(window.navigator, name, { value, configurable: true });
 
-  window.addEventListener('error', ({ error }) => tab.reportError(error));
+  window.addEventListener('error', ({ error }) => error !== null && tab.reportError(error));
   window.addEventListener('download', (event) => {
     const { name, url: blobUrl } = (event as CustomEvent).detail;
     tab.download(name, resolveObjectURL(blobUrl) ?? new Blob());
