@@ -12,9 +12,12 @@ const UNRENDERED = new Set('HEAD SCRIPT STYLE TEMPLATE DATALIST'.split(' '));
 const TERMINAL = { width: 700, height: 176 };
 const CHARACTER = { width: 7, height: 14 };
 
+const openPopovers = new WeakSet<Element>();
+
 function displayOf(element: Element): string {
   const { nodeName } = element;
   const isClosed = nodeName === 'DIALOG' && !element.hasAttribute('open');
+  if (element.hasAttribute('popover') && !openPopovers.has(element)) return 'none';
   if (isClosed || element.hasAttribute('hidden') || UNRENDERED.has(nodeName)) return 'none';
   return inlineStyle(element, 'display') || (INLINE.has(nodeName) ? 'inline' : 'block');
 }
@@ -109,6 +112,14 @@ define(Element.prototype, {
     return new happy.DOMRect(0, 0, sizeOf(this, 'width'), sizeOf(this, 'height'));
   },
   animate: () => Object.assign(new EventTarget(), { finished: Promise.resolve(), cancel: nothing, finish: nothing }),
+});
+define(HTMLElement.prototype, {
+  hidePopover() {
+    openPopovers.delete(this);
+  },
+  togglePopover() {
+    if (!openPopovers.delete(this)) openPopovers.add(this);
+  },
 });
 define(HTMLCanvasElement.prototype, { getContext: () => blankCanvas });
 

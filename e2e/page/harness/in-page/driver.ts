@@ -119,6 +119,11 @@ addEventListener(
   true,
 );
 
+addEventListener('click', ({ target }) => {
+  const id = (target as Element).closest?.('[popovertarget]')?.getAttribute('popovertarget');
+  if (id) document.getElementById(id)?.togglePopover();
+});
+
 // user-event lets Enter press buttons and links, but not a summary.
 addEventListener('keypress', ({ key, target, defaultPrevented }) => {
   if (key === 'Enter' && !defaultPrevented && target instanceof HTMLElement && target.matches('summary'))
