@@ -106,6 +106,9 @@ function keyCodeOf(key: string): number {
 for (const type of ['keydown', 'keyup'] as const)
   addEventListener(type, (event) => Object.defineProperty(event, 'keyCode', { value: keyCodeOf(event.key) }), true);
 
+// happy-dom stamps events with the wall clock, and the page tells a word from two shortcuts by the time between their keys.
+addEventListener('keydown', (event) => Object.defineProperty(event, 'timeStamp', { value: performance.now() }), true);
+
 addEventListener(
   'keydown',
   (event) => {
