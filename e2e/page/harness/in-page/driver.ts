@@ -133,6 +133,18 @@ addEventListener('keypress', ({ key, target, defaultPrevented }) => {
     target.click();
 });
 
+// user-event doesn't move sliders.
+addEventListener('keydown', (event) => {
+  const slider = event.target;
+  if (event.defaultPrevented || !(slider instanceof HTMLInputElement) || slider.type !== 'range') return;
+  const [min, max] = [Number(slider.min || 0), Number(slider.max || 100)];
+  const [value, step] = [Number(slider.value), Number(slider.step) || 1];
+  const next = { Home: min, End: max, ArrowLeft: value - step, ArrowRight: value + step }[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  setValue(slider, String(Math.min(max, Math.max(min, next))));
+});
+
 /** happy-dom's takes only its own files, and its drag events have none. */
 class DataTransfer {
   readonly files: File[] = [];
