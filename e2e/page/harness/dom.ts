@@ -133,6 +133,20 @@ Object.defineProperty(happy.HTMLIFrameElement.prototype, 'contentWindow', {
   },
 });
 
+const { querySelector } = happy.Document.prototype;
+Object.assign(happy.Document.prototype, {
+  querySelector(this: Document, selector: string) {
+    return selector === 'dialog:modal' ? (modalOf(this) ?? null) : Reflect.apply(querySelector, this, [selector]);
+  },
+});
+
+const { focus } = HTMLElement.prototype;
+define(HTMLElement.prototype, {
+  focus() {
+    if (modalOf(this.ownerDocument)?.contains(this) !== false) focus.call(this);
+  },
+});
+
 const { close } = HTMLDialogElement.prototype;
 define(HTMLDialogElement.prototype, {
   showModal() {
@@ -142,8 +156,9 @@ define(HTMLDialogElement.prototype, {
     (controls.find((control) => control.hasAttribute('autofocus')) ?? controls[0] ?? this).focus();
   },
   close(value?: string) {
-    (openers.get(this) as HTMLElement | undefined)?.focus();
+    const opener = openers.get(this) as HTMLElement | undefined;
     openers.delete(this);
+    opener?.focus();
     close.call(this, value);
   },
 });
