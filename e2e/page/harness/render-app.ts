@@ -115,6 +115,7 @@ export function renderApp(tab: Surroundings, type: NavigationType): RenderedApp 
 
 function globalsOf(tab: Surroundings, realm: PageRealm, window: RenderedApp['window'], type: NavigationType): Scope {
   const timers = timersOf(() => realm);
+  const matchMedia = window.matchMedia.bind(window);
   const loadedAt = clock.now;
   const now = (): number => clock.now - loadedAt;
   const { address, profile } = tab;
@@ -199,5 +200,10 @@ function globalsOf(tab: Surroundings, realm: PageRealm, window: RenderedApp['win
     ResizeObserver: Observer,
     IntersectionObserver: Observer,
     getComputedStyle,
+    // happy-dom misreads a list of ranges, such as the query for a phone.
+    matchMedia(query: string) {
+      const lists = query.split(',').map((part) => matchMedia(part.trim()));
+      return lists.find(({ matches }) => matches) ?? lists[0];
+    },
   };
 }
