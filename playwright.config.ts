@@ -12,7 +12,7 @@ export default defineConfig({
   grep: titlePattern('browser', selectedTiers()),
   forbidOnly: process.env['TEST_TIERS'] !== undefined,
   reporter: [['list'], ['./scripts/test/browser-summary.ts']],
-  reportSlowTests: { max: 10, threshold: 15_000 },
+  reportSlowTests: null,
   // Slow machines need minutes for a whole run.
   timeout: 600_000,
   expect: { timeout: 120_000, toPass: { timeout: 120_000 } },

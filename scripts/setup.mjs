@@ -66,14 +66,14 @@ const sources = [
 ];
 
 /** A hash of all source files. */
-export function sourceStamp(paths = sources) {
+export function sourceStamp(paths = sources, { withTests = false } = {}) {
   const hash = createHash('sha256');
   const visit = (path) => {
     const full = join(root, path);
     if (!existsSync(full)) return;
     const info = statSync(full);
     if (info.isDirectory()) for (const entry of readdirSync(full).sort()) visit(join(path, entry));
-    else if (!/\.test\.tsx?$/.test(path)) hash.update(path).update(readFileSync(full));
+    else if (withTests || !/\.test\.tsx?$/.test(path)) hash.update(path).update(readFileSync(full));
   };
   paths.forEach(visit);
   return hash.digest('hex');

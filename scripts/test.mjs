@@ -1,12 +1,13 @@
 // `npm test [-- [--ci | --sweep | --slow | --full] [--shard=N/COUNT] [CHECK …] [FILE …]]`: installs what the checks need, then runs them,
 // cheapest first. It stops after the first stage that fails, and its last line counts the checks. CONTRIBUTING.md describes the tiers.
-// With files and no tier, the checks `unit` and `browser` run every test in these files.
+// With files and no tier, the checks `unit` (which includes the page tests) and `browser` run every test in these files.
 import { randomInt } from 'node:crypto';
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
-import { fork, spawn } from 'node:child_process';
+import { execFileSync, fork, spawn } from 'node:child_process';
 import { bundleTests } from './test/bundle-tests.mjs';
 import { realClients } from './test/real-clients.mjs';
+import { clearResults, printResults } from './test/results.mjs';
 import { V8_FLAGS } from './test/v8-flags.mjs';
 import { ensureBuild, ensurePackages, fail, root } from './setup.mjs';
 
@@ -88,6 +89,11 @@ const linter =
 async function unit() {
   const reporters = ['--reporter=default', `--reporter=${join(root, 'scripts', 'test', 'summary.mjs')}`];
   env.TEST_BUNDLES = await bundleTests();
+  if (files.length === 0 || files.some((file) => file.startsWith('e2e/page')))
+    env.PAGE_BUNDLE = execFileSync(process.execPath, [join('scripts', 'test', 'bundle-page.mjs')], {
+      cwd: root,
+      encoding: 'utf8',
+    }).trim();
   const names = files.map((file) => file.replace(/^src\//, '').replace(/\.tsx?$/, ''));
   return node(bin('vitest', 'vitest.mjs'), 'run', ...reporters, ...shard, ...names)();
 }
@@ -105,8 +111,8 @@ const groups = [
     ['sizes', async () => (await findBrowsers()) && node(PLAYWRIGHT, 'test', 'e2e/opening.spec.ts')()],
     ['late modules', node(join('scripts', 'test', 'late-modules.mjs'))],
   ],
-  [['unit', unit]],
   [
+    ['unit', unit],
     ['seeds', seeds],
     ['browser', async () => (await hasBrowsers) && playwright()],
   ],
@@ -135,6 +141,7 @@ async function run([name, check]) {
   else failed++;
 }
 
+clearResults();
 const allRuns = [];
 for (const group of groups) {
   const wanted = group.filter(isWanted);
@@ -146,6 +153,7 @@ for (const group of groups) {
   if (failed > 0) break;
 }
 await Promise.all(allRuns);
+printResults();
 const notRun = groups.flat().filter(isWanted).length - passed - failed;
 console.log(`\n${passed} passed, ${failed} failed${notRun > 0 ? `, ${notRun} not run` : ''}`);
 process.exitCode = failed > 0 ? 1 : 0;

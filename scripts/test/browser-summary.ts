@@ -1,10 +1,11 @@
-// A Playwright reporter that saves the files' durations, ends the log with the line at which each failed test stopped, and fails the
-// run if a test was skipped without permission.
+// A Playwright reporter that saves the files' durations and the line at which each failed test stopped. It fails the run if a test was
+// skipped without permission.
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { FullResult, Reporter, TestCase, TestError, TestResult } from '@playwright/test/reporter';
 import { isAllowedSkip } from '../../src/lib/skips.testing.ts';
-import { saveDurations } from './durations.ts';
+import { saveResults } from './results.mjs';
 
 const MAX_REASON_LENGTH = 300;
 
@@ -43,11 +44,13 @@ export default class BrowserSummary implements Reporter {
   }
 
   async onEnd({ status }: FullResult): Promise<Pick<FullResult, 'status'>> {
-    saveDurations([...this.#spans].map(([file, { start, end }]) => [file, (end - start) / 1_000] as const));
-    for (const failure of this.#failures) console.log(failure);
     // After a failure, Playwright skips the tests that depend on it.
-    if (status !== 'passed' || this.#forbidden.length === 0) return { status };
-    console.log(['ALLOWED_SKIPS does not allow these skipped tests:', ...this.#forbidden].join('\n  '));
-    return { status: 'failed' };
+    const hasForbiddenSkips = status === 'passed' && this.#forbidden.length > 0;
+    const skips = ['ALLOWED_SKIPS does not allow these skipped tests:', ...this.#forbidden].join('\n  ');
+    saveResults('playwright', {
+      seconds: [...this.#spans].map(([file, { start, end }]) => [`e2e/${basename(file)}`, (end - start) / 1_000]),
+      remarks: hasForbiddenSkips ? [skips] : this.#failures,
+    });
+    return { status: hasForbiddenSkips ? 'failed' : status };
   }
 }

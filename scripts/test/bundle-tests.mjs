@@ -1,11 +1,23 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildForNode } from '../bundle.mjs';
-import { root } from '../setup.mjs';
+import { root, sourceStamp } from '../setup.mjs';
 
 /** This becomes part of a glob, where a backslash would be an escape. */
 const BUNDLES = '.cache/tests';
+
+const INPUTS = [
+  'src',
+  'workers',
+  'scripts',
+  'docs',
+  'public',
+  'CHANGELOG.md',
+  'LICENSE',
+  'package.json',
+  'package-lock.json',
+];
 
 /** Tests find their data beside their sources. */
 const sourcePlaces = {
@@ -29,12 +41,16 @@ function environmentComment({ isEntry, facadeModuleId }) {
 }
 
 /**
- * Bundles all unit tests and returns their folder. In sources, Vitest turns each use of an import into a lookup. Bundles have few of them
- * and take two thirds of the CPU time.
+ * Bundles all unit tests, unless their sources are unchanged, and returns their folder. In sources, Vitest turns each use of an import
+ * into a lookup. Bundles have few of them and take two thirds of the CPU time.
  */
 export async function bundleTests() {
   const src = join(root, 'src');
   const outDir = join(root, BUNDLES);
+  const stampFile = join(outDir, 'stamp');
+  // The bundles contain the checkout's path.
+  const stamp = root + sourceStamp(INPUTS, { withTests: true });
+  if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return BUNDLES;
   const tests = readdirSync(src, { recursive: true })
     .map((path) => path.replaceAll('\\', '/'))
     .filter((path) => /(?<!\.mocked)\.test\.tsx?$/.test(path));
@@ -61,5 +77,6 @@ export async function bundleTests() {
     },
   };
   await buildForNode(options, [sourcePlaces], ['vitest', 'vite', 'typescript', '@kubernetes/client-node']);
+  writeFileSync(stampFile, stamp);
   return BUNDLES;
 }

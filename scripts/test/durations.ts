@@ -1,4 +1,4 @@
-// The seconds that each test file takes in each tier. They decide the order of the files, and their shards.
+// The seconds that each file of unit or page tests takes in each tier. They decide the order of the files, and their shards.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { selectedTiers, type Tier } from './tiers.ts';
 
