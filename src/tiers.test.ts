@@ -12,7 +12,8 @@ const files = ['src', 'e2e', 'scripts', 'workers']
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
 const inTiers = files.filter(({ path }) => tiersOfFile(path).length > 0);
 
-const IMPORTS_TEST = /^import \{[^}]*\b(?:it|test|describe)\b[^}]*\} from '(?:vitest|@playwright\/test|node:test)'/m;
+const IMPORTS_TEST =
+  /^import \{[^}]*\b(?:it|test|describe)\b[^}]*\} from '(?:vitest|@playwright\/test|node:test|[^']*harness\/index\.ts)'/m;
 
 it('every file with tests belongs to a tier, or is imported by one that does', () => {
   const orphans = files
@@ -29,6 +30,8 @@ it.each([
   ['unit', 'src/a.full.test.tsx', 'works', 'ci'],
   ['unit', 'src/a.full.test.ts', 'works @quick', 'ci'],
   ['unit', 'src/a.full.test.ts', 'two\nlines @sweep work', 'sweep'],
+  ['unit', 'e2e/page/a.test.ts', 'works', 'quick'],
+  ['unit', 'e2e/page/a.full.test.ts', 'works', 'ci'],
   ['browser', 'e2e/a.spec.ts', 'works @quick', 'quick'],
   ['browser', 'e2e/a.spec.ts', 'works @nightly', 'ci'],
   ['browser', 'e2e/a.spec.ts', 'works @sweep', 'sweep'],
@@ -44,7 +47,7 @@ it('a browser test that others continue can run in two tiers', () => {
 /** These name programs, folders and a time zone, ask for more output, or add seeds to a test that runs anyway. */
 const HARMLESS =
   `ALLOWED_SKIPS BUILDER_SEEDS DIST FIREFOX GOLDEN_REPORT HELM KUBARIUM_TEST_DATA KUBECTL LESSON_SEEDS PACKAGE_NODE PATH
-  PICTURES SHOW SHOW_CAUGHT TZ UPDATE UPGRADE_SEEDS WEBKIT_DRIVER`.split(/\s+/);
+  PAGE_BUNDLE PICTURES SHOW SHOW_CAUGHT TZ UPDATE UPGRADE_SEEDS WEBKIT_DRIVER`.split(/\s+/);
 
 it('no test hides behind an environment variable that no tier sets', () => {
   const unknown = files
@@ -57,7 +60,8 @@ it('no test hides behind an environment variable that no tier sets', () => {
 });
 
 it('a spec that opens its own pages closes them', () => {
-  const opening = inTiers.filter(({ text }) => /browser\.new(?:Page|Context)\(/.test(text));
+  const specs = inTiers.filter(({ path }) => path.endsWith('.spec.ts'));
+  const opening = specs.filter(({ text }) => /browser\.new(?:Page|Context)\(/.test(text));
   const leaking = opening.filter(({ text }) => !text.includes('test.afterAll(closeAllPages)'));
   expect(leaking.map(({ path }) => path)).toEqual([]);
 });
