@@ -1,5 +1,5 @@
 // Sets up TCP connections: listening, the handshake, refusals and connect timeouts.
-import { SECOND, type CloseReason, type Micros } from '../env.ts';
+import { SECOND, type CloseReason, type ConnectOptions, type Micros } from '../env.ts';
 import { splitAddress } from '../net/netfilter.ts';
 import type { Effect } from '../wire.ts';
 import { track } from './conntrack.ts';
@@ -90,7 +90,7 @@ export function connect(
     clientProgram: process.program,
     deadAfter: options.deadAfter ?? DEAD_AFTER,
     began: at,
-    connectBefore: at + (options.connectTimeout ?? CONNECT_TIMEOUT),
+    connectBefore: at + connectTimeoutOf(options),
     relayed,
     clientCertificate: relayed?.clientCertificate ?? provenCertificate(world, process, options.credentials),
     serverCertificate: undefined,
@@ -123,6 +123,11 @@ export function connect(
     fail(world, connection, 'timeout'),
   );
   trySyn(world, connection, ip, effect.port, at);
+}
+
+/** A program may pass on a user's text as NaN, as in `curl -m 5s`. From a worker that arrives as null, and both must mean the same. */
+function connectTimeoutOf({ connectTimeout }: ConnectOptions): Micros {
+  return Number.isNaN(connectTimeout) ? CONNECT_TIMEOUT : (connectTimeout ?? CONNECT_TIMEOUT);
 }
 
 function relayedBy(world: World, process: Process, relays: string | undefined): Connection | undefined {
