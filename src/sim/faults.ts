@@ -25,7 +25,7 @@ export interface Faults {
   check(command: string): void;
   /** Carries out a recorded command. Its target may have gone since `check`, and a replay doesn't check, so it must not throw for that. */
   run(command: string): void;
-  /** Called after each window in which a process has ended. */
+  /** Called after each window in which a process has ended. That window is closed, so it must not deliver events to processes. */
   review?(): void;
   hear?(announcement: Announcement): void;
   /** A program on the machine `by` has deleted another one. */

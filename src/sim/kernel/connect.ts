@@ -1,4 +1,5 @@
 // Sets up TCP connections: listening, the handshake, refusals and connect timeouts.
+import { assert } from '../../lib/assert.ts';
 import { SECOND, type CloseReason, type ConnectOptions, type Micros } from '../env.ts';
 import { splitAddress } from '../net/netfilter.ts';
 import type { Effect } from '../wire.ts';
@@ -117,6 +118,7 @@ export function connect(
     giveUp: undefined,
   };
   const client: End = createEnd(connection, id, process, ip);
+  assert(!world.connections.has(id), 'two connections have the same ID');
   world.connections.set(id, connection);
   process.ends.set(id, client);
   connection.giveUp = world.queue.schedule(Math.max(connection.connectBefore, world.now), () =>
@@ -258,6 +260,7 @@ function hasAddress(host: Host, ip: string, loopback: boolean): boolean {
 
 function admit(world: World, connection: Connection, listener: Listener): void {
   const { process } = listener;
+  assert(process.alive, 'a listener has outlived its process');
   const key = `${connection.id}'`;
   const ip = connection.reached.slice(0, Math.max(0, connection.reached.lastIndexOf(':')));
   const server = createEnd(connection, key, process, ip);

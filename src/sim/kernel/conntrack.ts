@@ -1,4 +1,5 @@
 // Connection tracking: the addresses, in both directions, of the connections and UDP exchanges that cross a machine.
+import { assert } from '../../lib/assert.ts';
 import { SECOND, type CloseReason, type Tracked } from '../env.ts';
 import { splitAddress } from '../net/netfilter.ts';
 import type { HostTraits } from '../system.ts';
@@ -50,6 +51,8 @@ function isFull(world: World, host: Host): boolean {
 export function rememberClosed(world: World, connection: Connection, reason: CloseReason): void {
   const { client, server, path, hops, dialled, reached, source } = connection;
   if (server === undefined || dialled.startsWith('unix:') || dialled.startsWith('127.')) return;
+  // Otherwise `trackedBy` would list it twice.
+  assert(!world.connections.has(connection.id), 'a connection is tracked as both open and closed');
   const { closed, now } = world;
   while ((closed[BATCH]?.at ?? now) + CLOSED.TIME_WAIT * SECOND < now) closed.splice(0, BATCH);
   const state = reason === 'closed' ? 'TIME_WAIT' : 'CLOSE';

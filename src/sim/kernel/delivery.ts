@@ -1,4 +1,5 @@
 // Delivers events to processes, and holds them back while a process is paused or slow.
+import { assert } from '../../lib/assert.ts';
 import type { Micros } from '../env.ts';
 import type { ProcessEvent } from '../wire.ts';
 import type { Host, Process } from './state.ts';
@@ -14,6 +15,7 @@ export function deliver(world: World, process: Process, event: ProcessEvent): vo
 }
 
 function handOver(world: World, process: Process, event: ProcessEvent): void {
+  assert(process.alive, 'an event is handed to a process that has ended');
   if (event.kind === 'message' && process.spliced.size > 0) {
     const end = process.spliced.get(event.end);
     if (end !== undefined) {

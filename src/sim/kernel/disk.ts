@@ -1,4 +1,5 @@
 // A machine's disk: writes, fsync, what survives a power cut, and disk faults.
+import { assert } from '../../lib/assert.ts';
 import { SECOND, type Folder, type Micros } from '../env.ts';
 import { hash32 } from '../random.ts';
 import type { DiskOp } from '../wire.ts';
@@ -30,6 +31,7 @@ export function applyDiskOp(world: World, process: Process, op: DiskOp, at: Micr
   const disk = process.host.disk;
   const touch = (path: string): void => {
     const since = disk.dirty.get(path)?.at ?? at;
+    assert(at >= since, 'writes to a file are applied out of order');
     const isWrittenBack = at - since >= WRITEBACK_AFTER;
     if (isWrittenBack) settle(disk, path, disk.current.get(path));
     disk.dirty.set(path, { by: process.uid, at: isWrittenBack ? at : since });
@@ -111,6 +113,7 @@ function clear(disk: HostDisk, folder: string): void {
 
 /** Makes writes durable and tells the process when the disk has finished. */
 export function fsync(world: World, process: Process, id: number, askedAt: Micros, folder?: string): void {
+  assert(process.host.on, 'an fsync begins on a host that is off');
   const disk = process.host.disk;
   const boot = process.host.boots;
   const snapshot: [string, string | undefined][] = [];
@@ -167,6 +170,7 @@ export function setDiskFull(world: World, host: Host, by: 1 | -1): void {
   const { disk } = host;
   const before = disk.full > 0;
   disk.full += by;
+  assert(disk.full >= 0, 'a disk is freed more often than it was filled');
   const full = disk.full > 0;
   if (full !== before) tellProcesses(world, host, { kind: 'disk-full', full });
 }

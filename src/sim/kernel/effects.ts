@@ -1,6 +1,6 @@
 // Applies the effects that processes return to the world.
-import { unreachable } from '../../lib/assert.ts';
-import { NO_PACKETS, type Micros, type Traffic } from '../env.ts';
+import { assert, unreachable } from '../../lib/assert.ts';
+import { LOOKAHEAD, NO_PACKETS, type Micros, type Traffic } from '../env.ts';
 import { changedTables } from '../table-changes.ts';
 import type { Effect, NetworkState } from '../wire.ts';
 import { changeGroup } from './capacity/groups.ts';
@@ -35,6 +35,7 @@ export function applyTimer(
     process.timers.delete(id);
     return;
   }
+  assert(effect.delay >= LOOKAHEAD, 'a timer could fire within the window that set it');
   const event = world.queue.push(at + effect.delay, process.uid, process.effectSeq++, () => {
     process.timers.delete(id);
     deliver(world, process, { kind: 'timer', id });

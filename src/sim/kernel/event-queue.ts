@@ -1,4 +1,5 @@
 // The queue of future events, in a deterministic order.
+import { assert } from '../../lib/assert.ts';
 import { Heap } from '../../lib/heap.ts';
 import { MILLISECOND, type Micros } from '../env.ts';
 
@@ -30,6 +31,8 @@ export class EventQueue {
   }
 
   push(at: Micros, source: number, seq: number, run: () => void): Scheduled {
+    // NaN fails this too. It has no order, so it would corrupt the heap.
+    assert(at >= this.#lastPopped, 'an event is scheduled in the past');
     const event: Scheduled = { at, source, seq, cancelled: false, run };
     (at - this.#lastPopped <= SOON ? this.#soon : this.#later).push(event);
     return event;

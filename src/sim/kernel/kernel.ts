@@ -1,4 +1,5 @@
 // The main loop, which advances the world one window at a time.
+import { assert } from '../../lib/assert.ts';
 import { ChoiceLog } from '../choices.ts';
 import { LOOKAHEAD, type Choices, type Micros } from '../env.ts';
 import type { Faults } from '../faults.ts';
@@ -133,6 +134,7 @@ export class Kernel {
     this.#applyInputs(start);
     const nextInput = this.#inputs[this.#inputsHead]?.at ?? Infinity;
     const end = Math.min(start + LOOKAHEAD, to, nextInput);
+    assert(end > start, 'a window is empty, so the run would never advance');
     this.#horizon = end;
     this.#execute(end);
     const deliveries = world.batch;
@@ -180,7 +182,7 @@ export class Kernel {
       const eventAt = world.queue.peekTime() ?? Infinity;
       if (pending !== undefined && effectsAt <= eventAt) {
         if (effectsAt >= end) return;
-        world.now = effectsAt;
+        this.#advanceClock(effectsAt);
         this.#effectsHead++;
         this.#events++;
         const { process, result } = pending;
@@ -192,11 +194,16 @@ export class Kernel {
         }
       } else {
         if (eventAt >= end) return;
-        world.now = eventAt;
+        this.#advanceClock(eventAt);
         this.#events++;
         world.queue.pop()?.run();
       }
     }
+  }
+
+  #advanceClock(to: Micros): void {
+    assert(to >= this.world.now, 'virtual time runs backwards');
+    this.world.now = to;
   }
 
   #absorb(outcome: WindowOutcome): boolean {
@@ -207,6 +214,8 @@ export class Kernel {
     const results = inOrder(relayed.length === 0 ? outcome.results : [...relayed, ...outcome.results]);
     const lost = outcome.lost?.map(({ group }) => group);
     for (const result of results) {
+      // This keeps `#effects` in time order, and makes each effect due at or after the horizon.
+      assert(result.at >= this.#windowStart && result.at <= world.now, 'a result lies outside its window');
       const process = world.processes.get(result.process);
       // The kernel may have relayed messages for a process whose thread is lost.
       if (process === undefined || process.mute || lost?.includes(process.group) === true) continue;

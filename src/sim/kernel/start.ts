@@ -1,4 +1,5 @@
 // Starts machines, their services and child processes.
+import { assert } from '../../lib/assert.ts';
 import { LOOKAHEAD, SECOND, type ExecSpec, type Micros } from '../env.ts';
 import type { InitProcess } from '../host-spec.ts';
 import { removedProgramMark } from '../services.ts';
@@ -18,6 +19,7 @@ const MISSED_LIMIT = 1_000;
 
 export function powerOn(world: World, host: Host): void {
   if (host.on || host.gone) return;
+  assert(world.hostsDown > 0, 'a host that is off is not counted as down');
   host.on = true;
   world.hostsDown--;
   host.bootedAt = world.now;
@@ -105,6 +107,8 @@ function start(
 ): void {
   const ownWorker = spec.ownWorker ?? false;
   const { name, program, args } = spec;
+  assert(host.on, 'a process starts on a host that is off');
+  assert(!host.processes.has(name), 'a process starts under the name of a running one');
   const group = ownWorker ? `${host.name}/${name}` : host.name;
   const uid = world.nextUid++;
   const process: Process = {

@@ -1,4 +1,5 @@
 // Stops processes and machines: signals, exits, shutdowns and power cuts.
+import { assert } from '../../lib/assert.ts';
 import { LOOKAHEAD, SECOND, type ExitStatus, type Micros, type Signal } from '../env.ts';
 import type { PowerAction } from '../services.ts';
 import { dropGroups, removeGroup } from './capacity/groups.ts';
@@ -78,6 +79,8 @@ export function end(
 
 function remove(world: World, process: Process, status: ExitStatus, cause = world.cause, detail?: string): void {
   const { host, group, id, program, pid, link } = process;
+  assert(process.alive, 'a process ends twice');
+  assert(process.ends.size === 0, 'a connection stays open after its process has ended');
   process.alive = false;
   for (const timer of process.timers.values()) world.queue.cancel(timer);
   process.timers.clear();
@@ -89,7 +92,8 @@ function remove(world: World, process: Process, status: ExitStatus, cause = worl
   // Its earlier effects in this window still apply, so it stays in `world.processes` until the window closes.
   world.endedProcesses.push(process.uid);
   if (link !== undefined) link.process = undefined;
-  const left = (world.groups.get(group) ?? 1) - 1;
+  const left = (world.groups.get(group) ?? 0) - 1;
+  assert(left >= 0, 'a process is not counted in its worker group');
   world.groups.set(group, left);
   if (left === 0) world.endedGroups.add(group);
   world.hash.number(world.now);

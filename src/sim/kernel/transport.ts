@@ -1,4 +1,5 @@
 // TCP as applications see it: ordered and reliable while the path works, and otherwise a stall followed by a timeout.
+import { assert } from '../../lib/assert.ts';
 import { MILLISECOND, SECOND, type CloseReason, type MessageLabel, type Micros } from '../env.ts';
 import { rememberClosed } from './conntrack.ts';
 import { deliver } from './delivery.ts';
@@ -107,6 +108,7 @@ export function pump(world: World, end: End): void {
 
 function transmit(world: World, end: End, message: Message, at: Micros, first: boolean): void {
   const pipe = end.out;
+  assert(message === pipe.queue[pipe.inFlight], 'a message is sent out of order');
   const passage = sendOver(world, end.connection, pathFrom(end), pipe.name, ++pipe.attempts, message.cause);
   if (isBlocked(passage)) {
     if (first) recordPacket(world, end, message, at, undefined);
@@ -150,6 +152,8 @@ function receive(world: World, from: End, to: End, message: Message): void {
 
 function arrive(world: World, from: End): void {
   const pipe = from.out;
+  // Whatever discards the messages in flight also begins a new round, which cancels their arrival.
+  assert(pipe.inFlight > 0 && pipe.inFlight <= pipe.queue.length, 'a message arrives that is not in flight');
   const message = pipe.queue[0];
   const to = peerOf(from);
   if (message === undefined || to === undefined) return;
@@ -181,6 +185,7 @@ function arrive(world: World, from: End): void {
 }
 
 function deliverMessage(world: World, to: End, message: Message): void {
+  assert(to.state === 'open', 'a message is delivered to an end that is not open');
   const { body, cause } = message;
   world.hash.number(world.now);
   world.hash.number(message.packet);

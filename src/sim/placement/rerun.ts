@@ -1,3 +1,4 @@
+import { assert } from '../../lib/assert.ts';
 import type { Micros } from '../env.ts';
 import { withMutes } from '../kernel/inputs.ts';
 import { Kernel, type KernelOptions } from '../kernel/kernel.ts';
@@ -30,6 +31,7 @@ export class Rerun {
    * target up to the original's current time.
    */
   hasArrived(): boolean {
+    assert(this.#kernel.horizon === this.#target, 'a rerun is compared before it has reached its target');
     const { horizon, inputs } = this.#original;
     if (horizon === this.#target) {
       if (this.#kernel.hash() === this.#original.hash()) return true;

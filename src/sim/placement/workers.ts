@@ -1,3 +1,4 @@
+import { assert } from '../../lib/assert.ts';
 import type { PlacementName } from '../session.ts';
 import type { Delivery, EventResult } from '../wire.ts';
 import type { Follower, LostGroup, PlacedWorker, WindowOutcome } from './placement.ts';
@@ -196,6 +197,8 @@ class PlacementOverWorkers implements Follower {
       this.#waiting.delete(worker);
       const placed = this.#place(worker, windows);
       if (placed === undefined) continue;
+      // A shared line has room for only one request.
+      assert(placed.checksLeft === undefined, 'a worker gets a request before it has responded to the last one');
       this.#working++;
       const deadline =
         placed.answered && windows.length === 1 ? this.#deadline : Math.max(this.#deadline, LOAD_DEADLINE_MS);

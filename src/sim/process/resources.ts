@@ -1,4 +1,5 @@
 // A process's side of its cgroup: using CPU and memory, and reading usage.
+import { assert } from '../../lib/assert.ts';
 import { LOOKAHEAD, MILLISECOND, type Micros } from '../env.ts';
 import { CORES } from '../hardware.ts';
 import type { CpuDelay } from '../load-records.ts';
@@ -97,6 +98,7 @@ function createProcessor(state: ProcessState, ask: Ask): Pick<Resources, 'comput
 
 /** Processes see the changes only after LOOKAHEAD, so the order in which they run within a window doesn't matter. */
 export function changeUsage(mirror: UsageMirror, changes: UsageChanges, at: Micros): void {
+  assert(at >= mirror.from, 'usage counters are replaced while processes can still read them');
   const latest = new Map(mirror.latest);
   for (const [name, usage] of changes) {
     if (usage === null) latest.delete(name);

@@ -1,5 +1,5 @@
 // Runs processes on one thread: it takes deliveries from the kernel and returns their effects.
-import { AssertionError } from '../../lib/assert.ts';
+import { assert, AssertionError } from '../../lib/assert.ts';
 import { createChoices } from '../choices.ts';
 import type { Child, Choices, ProgramTable } from '../env.ts';
 import { createCollector } from '../placement/collector.ts';
@@ -173,6 +173,7 @@ export class ProcessRunner {
   }
 
   #openResult(state: ProcessState, at: number, cause: string | undefined, results: OpenResult[]): void {
+    assert(at >= state.at, 'a process gets its events out of order');
     const effects: Effect[] = [];
     state.at = at;
     setEventCause(state, cause);

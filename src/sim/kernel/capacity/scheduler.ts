@@ -1,4 +1,5 @@
 // The CPU scheduler of a machine. Rates are constant between changes, so only the changes need events.
+import { assert } from '../../../lib/assert.ts';
 import { deliver, isPaused } from '../delivery.ts';
 import type { Host } from '../state.ts';
 import type { World } from '../world.ts';
@@ -8,6 +9,7 @@ import type { Group } from './state.ts';
 /** Runs all groups up to now. Call it before changing a group, and `plan` afterwards. */
 export function advance({ now }: World, { capacity }: Host): void {
   if (capacity.at === now) return;
+  assert(now <= (capacity.nextChange?.at ?? Infinity), 'the CPU scheduler has missed a change of rates');
   for (const { cpu } of capacity.active) cpu.run(capacity.at, now);
   if (capacity.isFull) capacity.fullTime += now - capacity.at;
   capacity.at = now;
