@@ -200,10 +200,12 @@ export function parseMicros(word: string | undefined, what: string): Micros {
   if (match === null || unit === undefined) {
     throw new UsageError(`${what} must be a duration such as 200ms or 1.5s, not "${word ?? ''}"`);
   }
-  if (unit >= HOUR && Number(match[1]) * unit > MAX_DAYS * DAY)
-    throw new UsageError(`${what} must be at most ${MAX_DAYS}d, not "${match[0]}"`);
+  const whole = Number(match[1]) * unit;
+  // Stored runs may have longer durations in the small units, so those only have to be exact.
+  const limit = unit >= HOUR ? MAX_DAYS * DAY : Number.MAX_SAFE_INTEGER;
+  if (whole > limit) throw new UsageError(`${what} must be at most ${MAX_DAYS}d, not "${match[0]}"`);
   const fraction = (match[2] ?? '').padEnd(6, '0');
-  return Number(match[1]) * unit + Math.floor((Number(fraction) * unit) / 1_000_000);
+  return whole + Math.floor((Number(fraction) * unit) / 1_000_000);
 }
 
 export function showMicros(micros: Micros): string {
