@@ -64,6 +64,8 @@ jobs:
       - uses: ./.github/actions/setup
       - name: Check that the tag matches the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(jq -r .version package.json)"
+      - name: Check that the version is a release
+        run: test "$GITHUB_REF_NAME" = "${GITHUB_REF_NAME%-dev}"
       - run: node scripts/kubarium.mjs export --single-file kubarium.html
       - uses: actions/upload-artifact@v6
         with:
