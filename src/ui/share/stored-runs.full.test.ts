@@ -20,7 +20,7 @@ async function messageOf(recording: Recording): Promise<string> {
   return (await replayRecording({ ...recording, build: '' }, createInThread(programs))).message;
 }
 
-it('a file keeps two branches, also inside an autosave, and the shown one tells its story', async () => {
+it('a file keeps two branches, also inside an autosave', () => {
   expect(branchesOf(FILE)).toMatchObject({
     shown: 'B',
     branches: [
@@ -31,17 +31,22 @@ it('a file keeps two branches, also inside an autosave, and the shown one tells 
   const recording: unknown = JSON.parse(textOf('format-2-branches.json'));
   expect(parseSavedRun({ format: 'kubarium-autosave/1', id: 'a', savedAt: 1, recording })?.recording).toEqual(FILE);
   expect(FILE.story?.commands.map(({ status }) => status)).toEqual([0, 0, 1, 0]);
-  expect(await messageOf(FILE)).toMatch(/has the same outcome\.$/);
 });
 
-it('a link keeps its title, moment and view, and tells its story', async () => {
+it('a link keeps its title, moment and view', () => {
   expect(LINK).toMatchObject({
     title: 'worker-2 loses power',
     moment: 85_000_000,
     view: { mode: 'machines', selected: { kind: 'machine', host: 'worker-2' } },
   });
   expect(LINK.story?.notices).toContainEqual({ at: 77_000_000, kind: 'node-not-ready', about: 'worker-2' });
-  expect(await messageOf(LINK)).toMatch(/has the same outcome\.$/);
+});
+
+it.each([
+  ["a file's shown branch", FILE],
+  ['a link', LINK],
+])('%s tells its story @sweep', async (_, recording) => {
+  expect(await messageOf(recording)).toMatch(/has the same outcome\.$/);
 });
 
 it('the recorded names count: with another seed, the deletion needs them', async () => {

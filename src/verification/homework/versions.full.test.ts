@@ -1,6 +1,6 @@
 // Release 0.7.0 played, stored and graded this work, when lessons had no Kubernetes version yet.
 import { readFileSync } from 'node:fs';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { assignedVersion, seedOf } from '../../course/homework/assignment.ts';
 import { gradeText } from '../../course/homework/csv.ts';
 import { isVersionOf, parseHandIn } from '../../course/homework/hand-in.ts';
@@ -12,18 +12,24 @@ import { keptLesson, load } from '../../ui/lessons/open-lesson.ts';
 const read = (name: string): string => readFileSync(`src/verification/recordings/0.7.0/${name}`, 'utf8');
 const { assignment, name: student, works } = parseHandIn(read('hand-in.json'));
 
-it.each([
+describe.each([
   ['the builder', 0, 'not solved (2 of 10 goals)'],
   ['a bundled exercise', 1, 'solved with hints (1 hint)'],
   ["a teacher's lesson", 2, 'solved alone'],
-])('homework on %s continues on 1.35 and keeps its grade', async (_, index, grade) => {
+])('homework on %s', (_, index, grade) => {
   const item = must(assignment.items[index]);
   const work = must(works[index] ?? undefined);
-  const assigned = await load(item, { version: assignedVersion(item), hash: work.lessonHash });
-  expect(startingVersion(assigned.lesson)).toBe('1.35');
-  expect(isVersionOf(assigned, work.lessonHash)).toBe(true);
-  const { text } = await load(item, {});
-  expect(gradeText(await gradeWork({ assignment, index, student, text, work }))).toBe(grade);
+
+  it('continues on 1.35', async () => {
+    const assigned = await load(item, { version: assignedVersion(item), hash: work.lessonHash });
+    expect(startingVersion(assigned.lesson)).toBe('1.35');
+    expect(isVersionOf(assigned, work.lessonHash)).toBe(true);
+  });
+
+  it('keeps its grade @sweep', async () => {
+    const { text } = await load(item, {});
+    expect(gradeText(await gradeWork({ assignment, index, student, text, work }))).toBe(grade);
+  });
 });
 
 it('rejects a run on 1.35 for an assignment on 1.36', async () => {

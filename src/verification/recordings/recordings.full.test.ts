@@ -1,5 +1,5 @@
 // Users saved a to c from the page of release e4066bff, and a script made d with that release. One more comes from the first release.
-// They have neither choices nor a story, so the tests say what their users saw.
+// They have neither choices nor a story, so the tests say what their users saw. formats.full.test.ts replays e.
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
@@ -33,7 +33,7 @@ function typed(lines: readonly string[], fields: object = {}): Recording {
   return parseRecording({ format: 'kubarium/1', seed: 1, epoch: 0, topology, inputs, until, hash: '', ...fields });
 }
 
-it('deletes the pod that the user named, and ends with its replacement', async () => {
+it('deletes the pod that the user named, and ends with its replacement @sweep', async () => {
   const { printed, pods } = await replayed(saved('a-delete-pod-power-off'));
   expect(printed).toContain('pod "web-7957885594-bbm4t" deleted');
   expect(printed).toMatch(/worker-2 +NotReady/);
@@ -52,7 +52,7 @@ it('reads the same run from its link', () => {
   expect(parseRecording(text)).toMatchObject({ inputs, choices });
 });
 
-it("applies the editor's manifest, and restarts the killed etcd member", async () => {
+it("applies the editor's manifest, and restarts the killed etcd member @sweep", async () => {
   const { pods, story, printed } = await replayed(saved('b-editor-visitors-etcd-leader'));
   expect(pods).toHaveLength(6);
   const hasElected = story.notices.some(({ kind }) => kind === 'leader-elected');
@@ -60,13 +60,13 @@ it("applies the editor's manifest, and restarts the killed etcd member", async (
   expect(printed.match(/etcd-cp-\d(?= +\S+ +Running +1 )/g)).toEqual(['etcd-cp-3']);
 });
 
-it('adds a machine, and scales in the dashboard', async () => {
+it('adds a machine, and scales in the dashboard @sweep', async () => {
   const { view, pods } = await replayed(saved('c-dashboard-add-machine'));
   expect(readyNodes(view)).toContain('worker-4');
   expect(new Set(pods.map(({ spec }) => spec.nodeName)).size).toBe(4);
 });
 
-it('finds the replacements, addresses and ports that a run names', async () => {
+it('finds the replacements, addresses and ports that a run names @sweep', async () => {
   const { printed, failed } = await replayed(saved('d-replacements-services'));
   expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(4);
   expect(failed).toEqual([]);
@@ -74,7 +74,7 @@ it('finds the replacements, addresses and ports that a run names', async () => {
   expect(printed).toMatch(/service\/api +ClusterIP +10\.106\.232\.206.*80:30626/s);
 });
 
-it('deletes the pod of the first release, also after the run is saved again', async () => {
+it('deletes the pod of the first release, also after the run is saved again @sweep', async () => {
   const recording = saved('cb377fd3-delete-pod');
   const { cluster, printed, pods } = await replayed(recording);
   expect(printed).toContain('pod "web-7957885594-6fddq" deleted');
@@ -82,15 +82,6 @@ it('deletes the pod of the first release, also after the run is saved again', as
   const again: Recording = { ...recording, format: 'kubarium/2', choices: cluster.kernel.choices.all() };
   const link = parseRecording(JSON.stringify({ ...again, choices: neededChoices(again) }));
   expect((await replayed(link)).cluster.hash()).toBe(cluster.hash());
-});
-
-it('finds system pods whose templates have changed, and a container by its id', async () => {
-  const { printed, view, failed } = await replayed(saved('e-system-pods-by-name'));
-  expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(3);
-  expect(failed).toEqual([]);
-  expect([...view.containers.values()].filter(({ id }) => id.startsWith('9b9d43d926a44'))).toMatchObject([
-    { container: 'nginx', node: 'worker-1', state: 'exited' },
-  ]);
 });
 
 const WEB = 'web-7957885594';

@@ -11,6 +11,7 @@ import { parseProgress } from '../../ui/saved-work/progress.ts';
 import { parseSavedRun } from '../../ui/session/saved-run.ts';
 import { recordingInLink } from '../../ui/share/run-link.ts';
 import { checkLesson } from '../../course/check/check.ts';
+import { parseLesson } from '../../course/parse.ts';
 import { expectStory } from './replay.testing.ts';
 
 const textOf = (file: string): string => readFileSync(`src/verification/recordings/0.2.0/${file}`, 'utf8');
@@ -23,16 +24,21 @@ const withNewTemplates = (recording: Recording): Recording => parseRecording(cha
 const aliasesOf = async (recording: Recording) =>
   Object.entries((await choicesFor(recording)) ?? {}).flatMap(([key, values]) => (/^alias/.test(key) ? values : []));
 
-it('a recording tells its story, and its link and its autosave have the same inputs', async () => {
+it('a recording tells its story @sweep', () => expectStory('0.2.0/run.kubarium.json', FILE));
+
+it('a recording, its link and its autosave have the same inputs', () => {
   expect(FILE.story?.commands.map(({ status }) => status)).toEqual(Array(9).fill(0));
-  await expectStory('0.2.0/run.kubarium.json', FILE);
   const autosave = parseSavedRun(JSON.parse(textOf('autosave.json')));
   expect([LINK, autosave?.recording]).toMatchObject([{ inputs: FILE.inputs }, { inputs: FILE.inputs }]);
   expect(new Map(autosave?.files).get('note.txt')).toBe('Grüße\n');
 });
 
-it('a lesson passes its check, and progress opens', async () => {
+it('a lesson passes its check @sweep', async () => {
   expect((await checkLesson(textOf('lesson.md'))).mistakes).toEqual([]);
+});
+
+it('a lesson and its progress open', () => {
+  expect(parseLesson(textOf('lesson.md')).mistakes).toEqual([]);
   expect(parseProgress(textOf('progress.json'))).toMatchObject([{ isDone: true }]);
 });
 

@@ -13,10 +13,9 @@ import { expectStory } from './replay.testing.ts';
 
 const recording = parseRecording(readFileSync('src/verification/recordings/snapshot.json', 'utf8'));
 
-it('a saved snapshot run tells its story, and older releases refuse it', async () => {
-  expect(recording.format).toBe('kubarium/3');
-  await expectStory('snapshot.json', recording);
-});
+it('older releases refuse a saved snapshot run', () => expect(recording.format).toBe('kubarium/3'));
+
+it('a saved snapshot run tells its story @sweep', () => expectStory('snapshot.json', recording));
 
 it('an autosave stores the snapshot as one text, and gets it back', () => {
   const stored = packSnapshot({ recording });
