@@ -49,7 +49,7 @@ it.each([
   expect(await messageOf(recording)).toMatch(/has the same outcome\.$/);
 });
 
-it('the recorded names count: with another seed, the deletion needs them', async () => {
+it('the recorded names count: with another seed, the deletion needs them @sweep', async () => {
   const other = { ...LINK, seed: 2, until: 28_000_000 };
   expect(await messageOf(other)).toContain('has the same outcome');
   expect(await messageOf({ ...other, choices: {} })).toMatch(

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { isReady, podsOf } from '../../cluster/cluster.ts';
 import { playOut, setUp } from '../../course/experiment/runner.ts';
 import { gradeText } from '../../course/homework/csv.ts';
 import { parseHandIn } from '../../course/homework/hand-in.ts';
@@ -12,7 +13,7 @@ import { parseAttempt, tasksOf } from '../../ui/exam/attempt.ts';
 import { playInText } from '../../ui/experiment/link.ts';
 import { parsePlace } from '../../ui/lessons/place.ts';
 import { expectSameGrades, filesOf, gradedRows } from './fixtures.testing.ts';
-import { expectStory, replayStored } from './replay.testing.ts';
+import { expectAcceptedDifferences, expectStory, replayStored } from './replay.testing.ts';
 
 const { pathOf, textOf } = filesOf('.');
 
@@ -28,15 +29,14 @@ const tellsItsStory = (text: string, fixture: string): Promise<void> => expectSt
 const REPLAYS: readonly Replay[] = [
   {
     formats: ['kubarium/1'],
-    fixture: 'e-system-pods-by-name.json',
-    outcome: 'finds system Pods whose templates have changed, and a container by its ID',
-    async check(text) {
-      const { printed, cluster, story } = await replayStored(parseRecording(text));
-      expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(3);
-      expect(story.commands.filter(({ status }) => status > 0 && status < 200)).toEqual([]);
-      expect([...cluster.view.containers.values()].filter(({ id }) => id.startsWith('9b9d43d926a44'))).toMatchObject([
-        { container: 'nginx', node: 'worker-1', state: 'exited' },
-      ]);
+    fixture: 'b-editor-visitors-etcd-leader.json',
+    outcome: "applies the editor's manifest, and restarts the killed etcd member",
+    async check(text, fixture) {
+      const { cluster, story, printed } = await replayStored(parseRecording(text));
+      expect(podsOf(cluster.view, 'default').filter(isReady)).toHaveLength(6);
+      const hasElected = story.notices.some(({ kind }) => kind === 'leader-elected');
+      expectAcceptedDifferences(fixture, hasElected ? [] : ['etcd elects no new leader']);
+      expect(printed.match(/etcd-cp-\d(?= +\S+ +Running +1 )/g)).toEqual(['etcd-cp-3']);
     },
   },
   {

@@ -1,5 +1,5 @@
 // Users saved a to c from the page of release e4066bff, and a script made d with that release. One more comes from the first release.
-// They have neither choices nor a story, so the tests say what their users saw. formats.full.test.ts replays e.
+// They have neither choices nor a story, so the tests say what their users saw. formats.full.test.ts replays b.
 import { readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it } from 'vitest';
@@ -52,14 +52,6 @@ it('reads the same run from its link', () => {
   expect(parseRecording(text)).toMatchObject({ inputs, choices });
 });
 
-it("applies the editor's manifest, and restarts the killed etcd member @sweep", async () => {
-  const { pods, story, printed } = await replayed(saved('b-editor-visitors-etcd-leader'));
-  expect(pods).toHaveLength(6);
-  const hasElected = story.notices.some(({ kind }) => kind === 'leader-elected');
-  expectAcceptedDifferences('b-editor-visitors-etcd-leader.json', hasElected ? [] : ['etcd elects no new leader']);
-  expect(printed.match(/etcd-cp-\d(?= +\S+ +Running +1 )/g)).toEqual(['etcd-cp-3']);
-});
-
 it('adds a machine, and scales in the dashboard @sweep', async () => {
   const { view, pods } = await replayed(saved('c-dashboard-add-machine'));
   expect(readyNodes(view)).toContain('worker-4');
@@ -82,6 +74,15 @@ it('deletes the pod of the first release, also after the run is saved again @swe
   const again: Recording = { ...recording, format: 'kubarium/2', choices: cluster.kernel.choices.all() };
   const link = parseRecording(JSON.stringify({ ...again, choices: neededChoices(again) }));
   expect((await replayed(link)).cluster.hash()).toBe(cluster.hash());
+});
+
+it('finds system pods whose templates have changed, and a container by its id @sweep', async () => {
+  const { printed, view, failed } = await replayed(saved('e-system-pods-by-name'));
+  expect(printed.match(/pod "\S+" deleted/g)).toHaveLength(3);
+  expect(failed).toEqual([]);
+  expect([...view.containers.values()].filter(({ id }) => id.startsWith('9b9d43d926a44'))).toMatchObject([
+    { container: 'nginx', node: 'worker-1', state: 'exited' },
+  ]);
 });
 
 const WEB = 'web-7957885594';

@@ -42,7 +42,7 @@ it('a lesson and its progress open', () => {
   expect(parseProgress(textOf('progress.json'))).toMatchObject([{ isDone: true }]);
 });
 
-it('a link finds its pods and its container after the templates have changed, also if it is saved again', async () => {
+it('a link finds its pods and its container after the templates have changed, also if it is saved again @sweep', async () => {
   const link = withNewTemplates(LINK);
   const choices = neededChoices({ ...link, choices: must(await choicesFor(link)) });
   await expectStory('0.2.0/link.txt', { ...link, build: BUILD, hash: '', choices });
