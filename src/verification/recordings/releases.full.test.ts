@@ -1,7 +1,11 @@
 // Each release's page saved the files in its folder, and its `kubarium grade` wrote the CSV files. The hashes are its `lessonHash` of
 // each bundled text. The HTML files lack their loader and archive. Never edit these files or make them again.
 // CI only opens them here, and formats.full.test.ts replays one of each format.
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { gradeFiles } from '../../bin/commands/grade.ts';
 import { checkLesson } from '../../course/check/check.ts';
 import { parseAssignment } from '../../course/homework/assignment.ts';
 import { gradeWork } from '../../course/homework/replay.ts';
@@ -21,7 +25,7 @@ import { parseProgress } from '../../ui/saved-work/progress.ts';
 import { parseSavedRun } from '../../ui/session/saved-run.ts';
 import { recordingInLink } from '../../ui/share/run-link.ts';
 import { parseChoice } from '../../ui/widgets/panes/frame.ts';
-import { exitCodesOf, expectSameGrades, filesOf, gradedRows } from './fixtures.testing.ts';
+import { exitCodesOf, filesOf } from './fixtures.testing.ts';
 import { expectStory } from './replay.testing.ts';
 
 const PANELS = { sizes: { timeline: 3.25 }, open: { timeline: true } };
@@ -77,6 +81,33 @@ const RELEASES_WITH_BRANCHES = [
 ];
 /** One test replays every lesson of every submission. */
 const GRADING_TIMEOUT = 900_000;
+
+/** The grader quotes every cell. File names lose their folder, which depends on where the command ran. */
+function rowsOf(csv: string): string[][] {
+  const rows = csv
+    .trim()
+    .split(/\r?\n/)
+    .map((line) => line.slice(1, -1).split('","'));
+  return rows.map((row) => row.map((cell) => (cell.endsWith('.json') ? basename(cell) : cell)));
+}
+
+async function gradedRows(paths: readonly string[], ...flags: string[]): Promise<string[][]> {
+  const folder = mkdtempSync(join(tmpdir(), 'kubarium-'));
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  onTestFinished(() => {
+    log.mockRestore();
+    rmSync(folder, { recursive: true });
+  });
+  const csv = join(folder, 'grades.csv');
+  expect(await gradeFiles([...paths, ...flags, '--csv', csv], { size: 1, grade: (task) => gradeWork(task) })).toBe(0);
+  return rowsOf(readFileSync(csv, 'utf8'));
+}
+
+/** Later releases may append columns, as 0.4.0 did with the totals. */
+function expectSameGrades(rows: readonly string[][], releasedCsv: string): void {
+  const released = rowsOf(releasedCsv);
+  expect(rows.map((row) => row.slice(0, must(released[0]).length))).toEqual(released);
+}
 
 describe.each(RELEASES)('$version', ({ version, solvedBySubmission, drillSettings, panels }) => {
   const { pathOf, textOf, linkIn } = filesOf(version);
