@@ -59,13 +59,8 @@ export async function bundleTests() {
     outDir,
     sourcemap: 'inline',
     rollupOptions: {
-      input: {
-        ...Object.fromEntries(tests.map((path) => [path.replace(/\.tsx?$/, ''), join(src, path)])),
-        // Without entries of their own, these would be inlined into their only test, which the lazy chunks would then import and run again.
-        'shared/app': join(src, 'ui/frame/app.testing.tsx'),
-        'shared/traces': join(src, 'ui/frame/traces.testing.ts'),
-      },
-      // Component tests import the whole page but never open its editor, which takes long to bundle.
+      input: Object.fromEntries(tests.map((path) => [path.replace(/\.tsx?$/, ''), join(src, path)])),
+      // Some tests import code that loads the editor lazily. They never open it, and it takes long to bundle.
       external: [/^monaco-/],
       // React libraries begin with "use client", which only servers of React read.
       onwarn: (warning, warn) => warning.code === 'MODULE_LEVEL_DIRECTIVE' || warn(warning),
