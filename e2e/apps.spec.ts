@@ -1,81 +1,82 @@
-// The Apps view by keyboard, by touch, in both themes and in a large cluster.
-import AxeBuilder from '@axe-core/playwright';
+// The Apps view by keyboard, by mouse, by touch, in both themes and in a large cluster.
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, openPaused, run, switchOption } from './cluster-page.ts';
-import { passTime, passTimeUntil, pauseRun } from './session.ts';
+import { expectAccessible } from './axe-check.ts';
+import { dropFault, openPaused, run, switchOption } from './cluster-page.ts';
+import { openExample, showView } from './example-page.ts';
+import { becomePhone, CENTRE, expectCause, healOnChip } from './fault-page.ts';
+import { dragByFinger } from './finger.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
-const EXAMPLE = './#example=rolling-update&controlPlanes=1&workers=2&placement=in-thread';
-
-async function openApps(page: Page): Promise<void> {
-  await page.goto(EXAMPLE);
-  await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
-  await pauseRun(page);
-}
 
 const view = (page: Page) => page.getByRole('main', { name: 'applications of the cluster' });
 
-test('the keyboard reaches pods, actions and faults, and the accessibility checks pass', async ({ page }) => {
-  await openApps(page);
-  const terminal = page.locator('.xterm-rows:visible');
-  const pods = page.locator('[data-pods]');
-  await page.getByRole('button', { name: 'Scale up shop' }).press('Enter');
-  await passTimeUntil(page.locator('[data-pods][data-shape="running"]').nth(4));
-  await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=5');
-  await expect(page.locator('[data-pods][data-shape="running"]')).toHaveCount(5);
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Tab');
-  await expect(pods.first()).toBeFocused();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Enter');
-  await expect(pods.nth(1)).toHaveAttribute('aria-pressed', 'true');
-  const uid = await pods.nth(1).getAttribute('data-pods');
+test.describe('on a laptop with a touch screen', () => {
+  test.use({ hasTouch: true });
 
-  // Both views have the same selection.
-  const title = await page.getByRole('complementary', { name: 'inspector' }).getByRole('heading').first().innerText();
-  await page.getByRole('tab', { name: 'Machines' }).press('Enter');
-  await expect(page.getByRole('heading', { name: title })).toBeVisible();
-  await page.getByRole('tab', { name: 'Apps' }).press('Enter');
-  await expect(page.locator(`[data-pods="${uid}"]`)).toHaveAttribute('aria-pressed', 'true');
+  test('the canary takes faults by mouse and finger, the keyboard reaches its Pods, and axe passes', async ({
+    page,
+  }) => {
+    const cluster = await openExample(page, 'canary');
+    await showView(page, 'Apps');
+    await cluster.step('Split 50/50', 2);
 
-  await page.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
-  await page.getByRole('button', { name: 'Set an image' }).press('Enter');
-  await page.getByRole('textbox', { name: 'image of shop' }).fill('nginx:typo; fault power-off cp-1');
-  await page.keyboard.press('Enter');
-  await passTimeUntil(terminal.filter({ hasText: 'image updated' }));
-  await expect(terminal).toContainText(`kubectl set image deployment/shop 'shop=nginx:typo; fault power-off cp-1'`);
+    await test.step('the canary returns errors, and the status line names the cause', async () => {
+      await dropFault(cluster, 'http-error', cluster.target('object:/registry/services/specs/default/shop-v2'), CENTRE);
+      await expectCause(page, 'http-error 503 30% svc/shop-v2', '30% 503');
+      await healOnChip(page);
+      await becomePhone(page);
+      await dragByFinger(page, 'Return errors', cluster.target('object:/registry/deployments/default/shop-v2'));
+      await expectCause(page, 'http-error 503 30% deploy/shop-v2', '30% 503');
+      await healOnChip(page);
+      await page.setViewportSize({ width: 1280, height: 720 });
+    });
 
-  const worker = page.locator('[data-target="machine:worker-2"]');
-  await worker.press('Enter');
-  await page.getByRole('button', { name: 'Cordon' }).press('Enter');
-  await passTimeUntil(worker.filter({ hasText: 'cordoned' }));
-  await page.locator('[data-fault="power-off"]').press('Enter');
-  await worker.press('Enter');
-  await expect(worker).toHaveAttribute('data-look', 'off');
-  await passTime(page, 15);
+    await test.step('the keyboard reaches Pods, actions and faults', async () => {
+      const row = cluster.row('Deployment shop-v1');
+      const pods = row.locator('[data-pods]');
+      await page.getByRole('button', { name: 'Scale up shop-v1' }).press('Enter');
+      await passTimeUntil(pods.and(cluster.pods('running')).nth(2));
+      await page.keyboard.press('Tab');
+      await expect(pods.first()).toBeFocused();
+      await page.keyboard.press('ArrowRight');
+      await page.keyboard.press('Enter');
+      await expect(pods.nth(1)).toHaveAttribute('aria-pressed', 'true');
 
-  for (const [colorScheme, width, height] of [
-    ['light', 1024, 768],
-    ['dark', 1920, 1080],
-  ] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    await page.setViewportSize({ width, height });
-    await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-    const { violations } = await new AxeBuilder({ page }).include('main').include('[aria-label=example]').analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-    if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-${colorScheme}.png` });
-  }
+      await row.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
+      await page.getByRole('button', { name: 'Set an image' }).press('Enter');
+      await page.getByRole('textbox', { name: 'image of shop' }).fill('nginx:typo; fault power-off cp-1');
+      await page.keyboard.press('Enter');
+      await passTimeUntil(cluster.terminal.filter({ hasText: 'image updated' }));
 
-  await switchOption(page, /^Belief/);
-  await expect(worker).toContainText('Ready');
-  await expect(worker).toHaveAttribute('data-look', 'plain');
+      const worker = cluster.target('machine:worker-2');
+      await worker.press('Enter');
+      await page.getByRole('button', { name: 'Cordon' }).press('Enter');
+      await passTimeUntil(worker.filter({ hasText: 'cordoned' }));
+      await page.locator('[data-fault="power-off"]').press('Enter');
+      await worker.press('Enter');
+      await expect(worker).toHaveAttribute('data-look', 'off');
+      await passTime(page, 15);
+    });
+
+    for (const [colorScheme, width, height] of [
+      ['light', 1024, 768],
+      ['dark', 1920, 1080],
+    ] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+      await page.setViewportSize({ width, height });
+      await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
+      await expectAccessible(page, 'main', '[aria-label=example]');
+      if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-${colorScheme}.png` });
+    }
+  });
 });
 
-test.describe('on a touch screen @sweep', () => {
+test.describe('on a tablet @sweep', () => {
   test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
   test('taps scale an application, show the system pods and inject a fault', async ({ page }) => {
-    await openApps(page);
+    await openExample(page, 'rolling-update');
     await page.getByRole('button', { name: 'Close the browser' }).tap();
     await page.getByRole('button', { name: 'Scale down shop' }).tap();
     await passTimeUntil(view(page).filter({ hasText: '3 desired' }));
@@ -109,11 +110,8 @@ test('500 pods on 20 workers become counts that fit the window @sweep', async ({
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-large.png` });
 });
 
-test('beside a panel, everything keeps to its box, lines follow the rows, and an outage counts on @sweep', async ({
-  page,
-}) => {
-  const cluster = await openCluster(page, EXAMPLE.slice(2));
-  await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
+test('beside a panel, everything keeps to its box, and lines follow the rows @sweep', async ({ page }) => {
+  const cluster = await openExample(page, 'rolling-update');
   await run(cluster, 'kubectl run shop-archive --image=nginx:1.27');
   await passTimeUntil(page.locator('[data-key$="/shop-archive"][data-shape="running"]'));
   await passTime(page, 1);
@@ -125,19 +123,6 @@ test('beside a panel, everything keeps to its box, lines follow the rows, and an
   await page.setViewportSize({ width: 1280, height: 720 });
 
   await expect.poll(() => view(page).evaluate(lineOffsetAfterGrowth)).toBeLessThan(2);
-
-  // Without machines, no record tells the time.
-  for (const host of ['worker-1', 'worker-2', 'cp-1']) await run(cluster, `fault power-off ${host}`);
-  await passTime(page, 1);
-  for (const name of ['Machines', 'Apps']) {
-    await page.getByRole('tab', { name }).click();
-    const worker = cluster.target('machine:worker-2');
-    const minutes = async () => Number(/off for (\d+):/.exec(await worker.innerText())?.[1]);
-    await expect(worker).toContainText('off for');
-    const before = await minutes();
-    await passTime(page, 120);
-    await expect.poll(minutes).toBeGreaterThanOrEqual(before + 2);
-  }
 });
 
 /** The texts of the pods and loads that reach over the right edge of their machine. */

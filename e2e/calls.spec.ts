@@ -1,21 +1,16 @@
-// The Calls view: its arrows, faults by mouse and by finger, and a followed request.
-import AxeBuilder from '@axe-core/playwright';
+// The checkout example: faults on Services and arrows by mouse, keyboard and finger, and a followed request.
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { boxOf, dropFault, openPaused, run } from './cluster-page.ts';
+import { expectAccessible } from './axe-check.ts';
+import { boxOf, dropFault, run, type Box } from './cluster-page.ts';
+import { openExample, shopPage, showView } from './example-page.ts';
+import { becomePhone, CENTRE, expectCause, faultCommands, healOnChip, watchToasts } from './fault-page.ts';
 import { dragByFinger } from './finger.ts';
 import { illegibleText } from './legible.ts';
-import { passTime, passTimeUntil, recordingOf } from './session.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
 test.use({ hasTouch: true });
 
-const CENTRE = { x: 0.5, y: 0.5 };
-
-async function openCheckout(page: Page) {
-  const cluster = await openPaused(page, '#example=checkout&controlPlanes=1&workers=2&placement=in-thread');
-  await passTimeUntil(label(page, 'shop → payments'), 2);
-  await passTime(page, 4);
-  return cluster;
-}
+const SLOW_CALL = 'latency 3s deploy/shop -> svc/payments';
 
 const label = (page: Page, call: string) => page.locator(`[data-call="${call}"] > button`);
 const arrow = (page: Page, call: string) => page.locator(`[data-arrow="${call}"]`);
@@ -26,49 +21,103 @@ const placesOf = (page: Page) =>
       Object.fromEntries(cards.map((card) => [card.getAttribute('data-card'), card.getBoundingClientRect().toJSON()])),
     );
 
-test('dragging alone slows one call, cuts another and powers off a machine', async ({ page }) => {
-  const cluster = await openCheckout(page);
+function middleOfArrow(page: Page, callee: string): Promise<Box> {
+  return page.locator(`[data-arrow="shop → ${callee}"] > [data-target]`).evaluate((line: SVGPathElement) => {
+    const { x, y } = line.getPointAtLength(line.getTotalLength() / 2).matrixTransform(line.getScreenCTM() ?? undefined);
+    return { x, y, width: 0, height: 0 };
+  });
+}
+
+/** With the call to payments already slow, this cuts the call to Redis and powers off a machine. The cards keep their places. */
+async function breakMore(
+  page: Page,
+  drag: (fault: string, name: string, target: Locator) => Promise<void>,
+  places: unknown,
+): Promise<void> {
   const main = page.getByRole('main');
-  const list = page.getByRole('list', { name: 'who calls whom' });
-  await expect(list).toContainText(/shop calls payments: 1 per second, \d+ ms/);
+  await passTimeUntil(label(page, 'shop → payments').getByText('times out'), 2);
+  await passTimeUntil(page.locator('[data-call="Visitors → shop"]').getByText('/checkout'));
+  await expect(arrow(page, 'shop → redis')).toHaveAttribute('data-look', 'served');
+  await drag('partition', 'Cut network', label(page, 'shop → redis'));
+  await passTimeUntil(arrow(page, 'shop → redis').and(page.locator('[data-look=silent]')), 2);
+  await drag('power-off', 'Power off', main.getByRole('button', { name: 'worker-2', exact: true }));
+  await passTimeUntil(main.getByText(/\d of 3 down/));
 
-  const byMouse = (fault: string, _: string, target: Locator) => dropFault(cluster, fault, target, CENTRE);
-  const byFinger = (_: string, name: string, target: Locator) => dragByFinger(page, name, target);
-  for (const [drag, size] of [
-    [byMouse, { width: 1280, height: 720 }],
-    [byFinger, { width: 390, height: 844 }],
-  ] as const) {
-    await page.setViewportSize(size);
-    await expect(main.locator('[data-form=upright]')).toHaveCount(drag === byFinger ? 1 : 0);
-    const before = await placesOf(page);
-    await drag('latency', 'Slow network', label(page, 'shop → payments'));
-    await passTimeUntil(label(page, 'shop → payments').getByText('times out'), 2);
-    await passTimeUntil(page.locator('[data-call="Visitors → shop"]').getByText('/checkout'));
-    await expect(arrow(page, 'shop → redis')).toHaveAttribute('data-look', 'served');
-    await drag('partition', 'Cut network', label(page, 'shop → redis'));
-    await passTimeUntil(arrow(page, 'shop → redis').and(page.locator('[data-look=silent]')), 2);
-    await drag('power-off', 'Power off', main.getByRole('button', { name: 'worker-2', exact: true }));
-    await passTimeUntil(main.getByText(/\d of 3 down/));
+  expect((await faultCommands(page)).slice(-3)).toEqual([
+    SLOW_CALL,
+    'partition deploy/shop -> svc/redis',
+    'power-off worker-2',
+  ]);
+  await expect(main.getByRole('button', { name: /^Heal: / })).toHaveCount(3);
+  expect(await placesOf(page)).toEqual(places);
+  expect(await illegibleText(page, main)).toEqual([]);
+  await expectAccessible(page, 'main');
+}
 
-    const { inputs } = await recordingOf(page);
-    expect(inputs.filter(({ kind }) => kind === 'fault').slice(-3)).toMatchObject([
-      { command: 'latency 3s deploy/shop -> svc/payments' },
-      { command: 'partition deploy/shop -> svc/redis' },
-      { command: 'power-off worker-2' },
-    ]);
-    await expect(main.getByRole('button', { name: /^Heal: / })).toHaveCount(3);
-    expect(await placesOf(page)).toEqual(before);
-    expect(await illegibleText(page, main)).toEqual([]);
-    const { violations } = await new AxeBuilder({ page }).include('main').analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-    if (drag === byFinger) break;
+test('Services and calls are slowed and cut, and the status line names each cause', async ({ page }) => {
+  const cluster = await openExample(page, 'checkout');
+  const service = (name: string) => cluster.target(`object:/registry/services/specs/default/${name}`);
+  const upright = page.getByRole('main').locator('[data-form=upright]');
+  const payments = label(page, 'shop → payments');
+  await expect(page.getByRole('list', { name: 'who calls whom' })).toContainText(
+    /shop calls payments: 1 per second, \d+ ms/,
+  );
+
+  await test.step('in Apps, by mouse', async () => {
+    await showView(page, 'Apps');
+    const lastToast = await watchToasts(page);
+    await dropFault(cluster, 'power-off', page.locator('[data-pods]').first(), CENTRE);
+    await expect
+      .poll(async () => (await lastToast()).text)
+      .toMatch(/Power off needs a machine, not a Pod\. Drop it on worker-\d/);
+    await dropFault(cluster, 'latency', service('payments'), CENTRE);
+    await expectCause(page, 'latency 3s svc/payments', '+3 s');
+    await healOnChip(page);
+  });
+
+  await test.step('in Calls, by mouse and keyboard', async () => {
+    await showView(page, 'Calls');
+    await expect(payments).toBeVisible();
+    await expect(upright).toHaveCount(0);
+    const places = await placesOf(page);
+    await dropFault(cluster, 'partition', await middleOfArrow(page, 'payments'));
+    await expectCause(page, 'partition deploy/shop -> svc/payments', 'cut');
+    await healOnChip(page);
+
+    await page.getByRole('main').locator('button[data-target="object:/registry/deployments/default/shop"]').press('l');
+    await expect(service('redis')).toHaveAttribute('data-accepts');
+    await expect(async () => {
+      await page.keyboard.press('ArrowDown');
+      await expect(payments).toBeFocused({ timeout: 1 });
+    }).toPass({ intervals: [0] });
+    await expect(page.getByRole('heading', { name: 'Slow network: shop → payments' })).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expectCause(page, SLOW_CALL, '+3 s');
+    await breakMore(page, (fault, _, target) => dropFault(cluster, fault, target, CENTRE), places);
     await page.getByRole('button', { name: 'Heal all' }).click();
     await passTime(page, 60);
-  }
+  });
+
+  await test.step('on a phone, by finger', async () => {
+    await becomePhone(page);
+    await showView(page, 'Apps');
+    await dragByFinger(page, 'Slow network', service('payments'));
+    await expectCause(page, 'latency 3s svc/payments', '+3 s');
+    await healOnChip(page);
+
+    await showView(page, 'Calls');
+    await expect(upright).toHaveCount(1);
+    const places = await placesOf(page);
+    await dragByFinger(page, 'Cut network', payments);
+    await expectCause(page, 'partition deploy/shop -> svc/payments', 'cut');
+    await healOnChip(page);
+    await dragByFinger(page, 'Slow network', payments);
+    await breakMore(page, (_, name, target) => dragByFinger(page, name, target), places);
+  });
 });
 
 test('a new member waits for the end of a drag, and a request travels along the arrows @sweep', async ({ page }) => {
-  const cluster = await openCheckout(page);
+  const cluster = await openExample(page, 'checkout');
   await run(cluster, 'sleep 3 && kubectl create deployment report --image=nginx &');
   const before = await placesOf(page);
   await page.locator('[data-fault=latency]').hover();
@@ -93,4 +142,17 @@ test('a new member waits for the end of a drag, and a request travels along the 
 
   await run(cluster, 'visit stop all');
   await passTimeUntil(label(page, 'shop → payments').getByText('idle'), 5);
+});
+
+test('the shop fills a basket, and apologizes without payments @sweep', async ({ page }) => {
+  const { step, press } = await openExample(page, 'checkout');
+  for (const callee of ['payments', 'redis'])
+    await expect(page.locator(`[data-call="shop → ${callee}"] > button`)).toBeVisible();
+  await press(shopPage(page).getByRole('button', { name: 'Buy' }).first(), 3);
+  await expect(shopPage(page).getByText('Basket: 1')).toBeVisible();
+  // This step types two commands, one after the other.
+  await page.getByRole('button', { name: 'Stop payments' }).click();
+  await passTimeUntil(shopPage(page).getByText("Sorry, we can't take payments right now."));
+  await step('Start it', 20);
+  await expect(shopPage(page).getByText('Payment approved by payments-')).toBeVisible();
 });

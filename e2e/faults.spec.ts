@@ -1,142 +1,104 @@
-// Faults from the toolbar, from the keyboard and from the terminal, on one page that stays open from test to test.
-import { expect, test, type Page } from '@playwright/test';
-import {
-  BARE,
-  boxOf,
-  choose,
-  closeAllPages,
-  dropFault,
-  faultChips,
-  openCluster,
-  SMALL,
-  type ClusterPage,
-} from './cluster-page.ts';
+// Faults by mouse, keyboard and finger. page/faults.full.test.ts checks what the page says about them.
+import { expect, test, type Locator } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
+import { boxOf, choose, dropFault, faultChips, openPaused, run } from './cluster-page.ts';
+import { becomePhone, watchToasts } from './fault-page.ts';
+import { passTime } from './session.ts';
 
-let cluster: ClusterPage;
-let page: Page;
+test('the mouse, the keyboard and a finger inject faults', async ({ page }) => {
+  const cluster = await openPaused(page);
+  const machine = (name: string) => cluster.target(`machine:${name}`);
+  const moreFaults = page.getByRole('button', { name: 'More faults', exact: true });
+  const preview = page.getByRole('region', { name: /^preview/ }).getByRole('heading', { level: 3 });
+  const lastToast = await watchToasts(page);
+  await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
+  await passTime(page, 5);
 
-test.describe.configure({ mode: 'serial' });
-
-test.beforeAll(async ({ browser }) => {
-  page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-});
-
-test.afterAll(closeAllPages);
-
-const machine = (name: string) => cluster.target(`machine:${name}`);
-const fault = (label: string) => page.getByRole('button', { name: label, exact: true });
-const card = () => page.getByRole('region', { name: /^preview/ }).getByRole('heading', { level: 3 });
-const toast = (text: string | RegExp) => page.getByText(text).first();
-
-test('three common faults come first; the page remembers that all were opened', async () => {
-  await page.goto(`./${BARE}`);
-  const items = page.locator('[data-fault]');
-  await expect(items).toHaveText(['Power off', 'Cut network', 'Kill process']);
-  await choose(page, 'Keep all faults in the toolbar', 'More faults');
-  await expect(items).toHaveCount(22);
-  await page.goto('about:blank');
-  cluster = await openCluster(page, SMALL);
-  await expect(items).toHaveCount(22);
-  const labels = await items.locator('span').allInnerTexts();
-  expect(new Set(labels).size).toBe(labels.length);
-  for (const label of await items.locator('span').all())
-    expect(await label.evaluate((span) => span.scrollWidth <= span.clientWidth && span.clientHeight < 24)).toBe(true);
-  await choose(page, 'Keep three faults in the toolbar', 'More faults');
-  await expect(items).toHaveCount(3);
-});
-
-test('a clicked fault waits for a target, says so, and is put on the machine that is clicked', async () => {
-  await fault('Power off').click();
-  await expect(page.getByText('Power off: click a machine (or ↓ and Enter), Esc to cancel')).toBeVisible();
-  await expect(machine('worker-2')).toHaveAttribute('data-accepts', 'power-off');
-  await expect(cluster.target('component:worker-2/kubelet')).not.toHaveAttribute('data-accepts');
-  await page.keyboard.press('Escape');
-  await expect(page.getByText('Esc to cancel')).toHaveCount(0);
-
-  await fault('Power off').click();
-  await machine('worker-2').hover({ position: { x: 100, y: 10 } });
-  await expect(card()).toHaveText('Power off: worker-2');
-  await machine('worker-2').click({ position: { x: 100, y: 10 } });
-  await expect(machine('worker-2')).toHaveAttribute('data-state', 'off');
-  await expect(page.getByText('Esc to cancel')).toHaveCount(0);
-});
-
-test('a heal says what is true now, and what is still broken', async () => {
-  await dropFault(cluster, 'power-off', machine('worker-1'));
-  await expect(machine('worker-1')).toHaveAttribute('data-state', 'off');
-  await page.getByRole('button', { name: 'Heal: worker-2 is powered off' }).click();
-  await expect(toast('worker-2 is powered on again. Still broken: worker-1 is powered off.')).toBeVisible();
-  await expect(machine('worker-2')).toHaveAttribute('data-state', 'on');
-  await dropFault(cluster, 'power-off', machine('worker-2'));
-  await page.getByRole('button', { name: 'Heal all' }).click();
-  await expect(toast('2 faults were healed. Everything is healed.')).toBeVisible();
-  await expect(faultChips(page)).toHaveCount(0);
-});
-
-test('a heal also repairs a fault that the page does not show yet', async () => {
-  await page.evaluate(async () => {
-    await window.kubarium.session()?.input({ kind: 'fault', command: 'power-off worker-2' });
-    // Any other key ends the wait for a word.
-    for (const key of ['h', 'Tab']) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  await test.step('every label fits the toolbar', async () => {
+    await choose(page, 'Keep all faults in the toolbar', 'More faults');
+    await expect(page.locator('[data-fault]')).toHaveCount(22);
+    const cutLabels = await page
+      .locator('[data-fault] span')
+      .evaluateAll((labels) =>
+        labels
+          .filter((label) => label.scrollWidth > label.clientWidth || label.clientHeight >= 24)
+          .map((label) => label.textContent),
+      );
+    expect(cutLabels).toEqual([]);
+    await choose(page, 'Keep three faults in the toolbar', 'More faults');
   });
-  await expect(toast('worker-2 is powered on again. Everything is healed.')).toBeVisible();
-  await page.keyboard.press('h');
-  await expect(toast('Nothing is broken')).toBeVisible();
-});
 
-test('a fault that makes no sense on a target is refused with the reason', async () => {
-  await dropFault(cluster, 'torn-write', machine('worker-1'));
-  await expect(toast('No etcd runs on worker-1, and nothing else there waits for the disk.')).toBeVisible();
-  await expect(faultChips(page)).toHaveCount(0);
-});
+  await test.step('a fault is dragged out of the menu, and the target rejects it', async () => {
+    await dropFault(cluster, 'torn-write', machine('worker-1'));
+    await expect.poll(async () => (await lastToast()).text).toContain('No etcd runs on worker-1');
+  });
 
-test('the keyboard arms a fault, previews it on each stop and puts it there', async () => {
-  await page
-    .getByRole('button', { name: 'Reality' })
-    .or(page.getByRole('tab', { name: 'Reality' }))
-    .focus();
-  await page.keyboard.press('x');
-  await expect(
-    page.getByText('Cut network: click a machine, a link or a Pod (or ↓ and Enter), Esc to cancel'),
-  ).toBeVisible();
-  await page.keyboard.press('ArrowDown');
-  await expect(page.locator('[data-target]:focus')).toHaveCount(1);
-  await machine('worker-2').focus();
-  await expect(card()).toHaveText('Cut network: worker-2');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('button', { name: /^Heal: traffic is blocked between worker-2/ })).toBeVisible();
-  await machine('worker-2').focus();
-  await page.keyboard.press('h');
-  await expect(faultChips(page)).toHaveCount(0);
-});
+  await test.step('the keyboard arms a fault, previews it on each stop and injects it', async () => {
+    await page.getByRole('tab', { name: 'Machines' }).press('x');
+    await expect(
+      page.getByText('Cut network: click a machine, a link or a Pod (or ↓ and Enter), Esc to cancel'),
+    ).toBeVisible();
+    await page.keyboard.press('ArrowDown');
+    await expect(page.locator('[data-target]:focus')).toHaveCount(1);
+    await machine('worker-2').focus();
+    await expect(preview).toHaveText('Cut network: worker-2');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('button', { name: /^Heal: traffic is blocked between worker-2/ })).toBeVisible();
+    await machine('worker-2').press('h');
+    await expect(faultChips(page)).toHaveCount(0);
+  });
 
-test('the terminal lists the faults with the same words, and the page says what became true', async () => {
-  const type = async (line: string): Promise<void> => {
-    await page.locator('.xterm:visible').click();
-    await page.keyboard.type(`${line}\n`);
-  };
-  await choose(page, 'Enlarge', 'More terminals');
-  await type('fault');
-  for (const label of ['Power off', 'Cut network', 'Slow disk']) await expect(cluster.terminal).toContainText(label);
-  await page.getByRole('button', { name: 'Shrink' }).click();
-  await type('clear');
-  await type('fault burn cp-1');
-  await expect(cluster.terminal).toContainText('unknown fault "burn"');
-  await type('fault pause worker-1/kubelet');
-  await page.getByRole('button', { name: 'Change: kubelet on worker-1 is paused' }).click();
-  await expect(page.getByRole('menuitem')).toHaveAccessibleDescription('fault pause worker-1/kubelet');
-  await page.keyboard.press('Escape');
-  await type('fault heal all');
-  await expect(toast('kubelet on worker-1 is running again. Everything is healed.')).toBeVisible();
-});
+  await test.step('the keyboard switches the chaos monkey on and off', async () => {
+    const toggle = page.getByRole('menuitemcheckbox', { name: /Chaos monkey/ });
+    await moreFaults.press('Enter');
+    await toggle.press('Enter');
+    await expect(page.getByLabel('Scope')).toBeFocused();
+    for (const key of ['ArrowDown', 'Tab', 'ArrowUp']) await page.keyboard.press(key);
+    await expect(page.getByRole('dialog')).toContainText('fault monkey pods every 10s');
+    await page.getByRole('button', { name: 'Start', exact: true }).press('Enter');
+    await expect(page.getByRole('region', { name: 'active faults' })).toBeVisible();
+    await passTime(page, 11);
+    await moreFaults.press('Enter');
+    await toggle.press('Enter');
+    const summary = page.getByRole('region', { name: 'Chaos monkey summary' });
+    await expect(summary).toContainText('It injected');
+    await expectAccessible(page, '[aria-label="Chaos monkey summary"]');
+    await summary.getByRole('button', { name: 'Close' }).click();
+  });
 
-test('touch: a tap arms, a tap on the map injects', async ({ browser }) => {
-  await page.close();
-  const context = await browser.newContext({ hasTouch: true, viewport: { width: 1280, height: 800 } });
-  const touched = await openCluster(await context.newPage(), SMALL);
-  await touched.page.getByRole('button', { name: 'Power off', exact: true }).tap();
-  const box = await boxOf(touched.target('machine:worker-1'));
-  await touched.page.touchscreen.tap(box.x + box.width - 30, box.y + 10);
-  await expect(touched.target('machine:worker-1')).toHaveAttribute('data-state', 'off');
-  await context.close();
+  const device = await page.context().newCDPSession(page);
+  await device.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: { x: number; y: number }[]) =>
+    device.send('Input.dispatchTouchEvent', { type, touchPoints });
+
+  await test.step('a tap arms a fault, and a tap on the map injects it', async () => {
+    const tap = async (target: Locator): Promise<void> => {
+      const { x, y, width } = await boxOf(target);
+      await touch('touchStart', { x: x + width - 30, y: y + 10 });
+      await touch('touchEnd');
+    };
+    await tap(page.locator('[data-fault=power-off]'));
+    await expect(machine('worker-2')).toHaveAttribute('data-accepts');
+    await tap(machine('worker-2'));
+    await expect(machine('worker-2')).toHaveAttribute('data-state', 'off');
+  });
+
+  await test.step('on a phone, a finger holds an entry and drags it, and the toast leaves Pause free', async () => {
+    await becomePhone(page);
+    await moreFaults.click();
+    const entry = page.getByRole('menuitem', { name: 'Kill process', exact: true });
+    const from = await boxOf(entry);
+    await touch('touchStart', { x: from.x + 99, y: from.y + 9 });
+    await expect(entry).toHaveAttribute('data-held');
+    await touch('touchMove', { x: from.x + 99, y: from.y - 40 });
+    await expect(page.getByRole('menu')).toHaveCSS('opacity', '0');
+    const to = await boxOf(cluster.target('component:worker-1/kubelet'));
+    await touch('touchMove', { x: to.x + to.width / 2, y: to.y + to.height / 2 });
+    await touch('touchEnd');
+    await expect
+      .poll(async () => (await passTime(page, 0.1), (await lastToast()).text))
+      .toContain('(fault kill worker-1/kubelet)');
+    const bar = await boxOf(page.getByRole('banner'));
+    expect((await lastToast()).top).toBeGreaterThan(bar.y + bar.height);
+  });
 });

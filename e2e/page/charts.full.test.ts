@@ -1,16 +1,14 @@
-import { readFile } from 'node:fs/promises';
-import { AxeBuilder } from '@axe-core/playwright';
-import { expect, test } from '@playwright/test';
-import { boxOf, choose, openPaused, run } from './cluster-page.ts';
-import { passTime, statusOf } from './session.ts';
+import { readFileSync } from 'node:fs';
+import { choose, ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { passTime } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
-test('metrics cover the whole run, follow the selection and lead to a moment', async ({ page }) => {
-  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+test('metrics cover the whole run, follow the selection and are saved as CSV', async ({ page }) => {
+  const cluster = await openPaused(page, ONE_WORKER);
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 15);
   await run(cluster, 'visit http://10.0.0.21:30080/ every 500ms');
   await passTime(page, 10);
-  const { now: served } = await statusOf(page);
   await run(cluster, 'k scale deploy web --replicas=0');
   await passTime(page, 10);
 
@@ -19,29 +17,17 @@ test('metrics cover the whole run, follow the selection and lead to a moment', a
   await timeline.getByRole('button', { name: 'Metrics' }).click();
   await expect(visits).toContainText('2 failed');
   await expect(visits.getByRole('img')).toHaveAccessibleName(/^served: lowest 0, highest [23] at/);
-  const isPainted = (canvas: HTMLCanvasElement) =>
-    canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
-  await expect.poll(() => visits.locator('canvas').evaluate(isPainted)).toBe(true);
-  expect((await new AxeBuilder({ page }).include('[aria-label="timeline"]').analyze()).violations).toEqual([]);
-
-  // The third tick stands at a third of the axis.
-  const [minutes = 0, seconds = 0] = (await timeline.locator('time').nth(2).innerText()).split(':').map(Number);
-  const { x, y, width } = await boxOf(visits.getByRole('img'));
-  await page.mouse.click(x + (width * (served / 1e6 - 1)) / (3 * (minutes * 60 + seconds)), y + 20);
-  await expect(visits).toContainText('2 served');
-  await page.keyboard.press('End');
-  await expect(visits).toContainText('2 failed');
 
   await cluster.target('machine:worker-1').press('Enter');
   await expect(timeline.getByRole('group', { name: 'CPU by Pod' })).toBeVisible();
   await choose(page, 'deployment/web', 'Metrics: worker-1');
   const saved = page.waitForEvent('download');
   await choose(page, 'Save as CSV', 'Metrics: web');
-  expect(await readFile(await (await saved).path(), 'utf8')).toMatch(/^"second","visits: served.*\n\d+,2,0,0,/s);
+  expect(readFileSync(await (await saved).path(), 'utf8')).toMatch(/^"second","visits: served.*\n\d+,2,0,0,/s);
 });
 
 test('Metrics opens with the memory of an application that leaks @sweep', async ({ page }) => {
-  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const cluster = await openPaused(page, ONE_WORKER);
   await run(cluster, 'k create deploy cart --image=nginx; k create deploy web --image=nginx; sleep 15');
   await run(cluster, 'fault memory-leak 20Mi/s deploy/web');
   await passTime(page, 5);

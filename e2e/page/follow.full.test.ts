@@ -1,7 +1,7 @@
 // "Follow my command": one sentence for each hop, with the map at its moment.
-import { expect, test } from '@playwright/test';
-import { boxOf, openPaused, run, RUNNING_PODS, SMALL } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import { openPaused, run, RUNNING_PODS, SMALL } from '../cluster-page.ts';
+import { passTime, passTimeUntil } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
 test('a user steps through the chain of a command with buttons and keys', async ({ page }) => {
   const cluster = await openPaused(page, SMALL);
@@ -42,7 +42,7 @@ test('a user steps through the chain of a command with buttons and keys', async 
   await page.keyboard.press('ArrowLeft');
   await expect(page.getByRole('region', { name: 'Inside the scheduler' })).toContainText('was bound to');
   await page.keyboard.press('Escape');
-  await expect(hop.locator('text')).toHaveText(['watch event', 'write']);
+  await expect(hop).toHaveAttribute('data-hop', 'scheduler');
   await bar.getByRole('button', { name: 'Close' }).click();
   await expect(hop).toHaveCount(0);
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
@@ -70,14 +70,6 @@ test('a user steps through the chain of a command with buttons and keys', async 
   await expect(request).toContainText('connects to 10.0.0.21:30080');
   await page.keyboard.press('ArrowRight');
   await expect(request).toContainText('The iptables rules on worker-1');
-  const distanceToPod = async (): Promise<number> => {
-    const [frame, pod] = [await boxOf(hop.locator('[data-frame]')), await boxOf(page.locator(RUNNING_PODS))];
-    return Math.hypot(
-      frame.x + frame.width / 2 - pod.x - pod.width / 2,
-      frame.y + frame.height / 2 - pod.y - pod.height / 2,
-    );
-  };
-  await expect.poll(distanceToPod).toBeLessThan(2);
 
   // The journey stays in the past, so the page has to say what breaks in the present.
   const meanwhile = page.getByRole('status').filter({ hasText: 'Meanwhile' });

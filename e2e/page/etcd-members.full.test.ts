@@ -1,6 +1,6 @@
-import { expect, test } from '@playwright/test';
-import { openPaused, run } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import { openPaused, run } from '../cluster-page.ts';
+import { passTime, passTimeUntil } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
 test('the page replaces an etcd member that lost its data, and the new one votes @sweep', async ({ page }) => {
   const cluster = await openPaused(page, '#workers=1&placement=in-thread');

@@ -1,17 +1,13 @@
-import AxeBuilder from '@axe-core/playwright';
-import { expect, test } from '@playwright/test';
-import { runFragment } from '../src/ui/share/run-link.ts';
-import { closeAllPages, openPaused, run } from './cluster-page.ts';
-import { passTime, recordingOf } from './session.ts';
+import { runFragment } from '../../src/ui/share/run-link.ts';
+import { ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { passTime, recordingOf } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
-test.afterAll(closeAllPages);
-
-test('the keyboard switches the chaos monkey on and off, an embed replays it, and Undo restarts it', async ({
-  browser,
-  baseURL,
+test('the chaos monkey is switched on and off, an embed replays it, and Undo restarts it', async ({
+  page,
+  context,
 }) => {
-  const page = await (await browser.newContext()).newPage();
-  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const cluster = await openPaused(page, ONE_WORKER);
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await passTime(page, 5);
   const toggle = page.getByRole('menuitemcheckbox', { name: /Chaos monkey/ });
@@ -19,8 +15,8 @@ test('the keyboard switches the chaos monkey on and off, an embed replays it, an
 
   await openMenu();
   await toggle.press('Enter');
-  await expect(page.getByLabel('Scope')).toBeFocused();
-  for (const key of ['ArrowDown', 'Tab', 'ArrowUp']) await page.keyboard.press(key);
+  await page.getByLabel('Scope').selectOption({ index: 1 });
+  await page.getByRole('dialog').getByRole('combobox').nth(1).selectOption({ index: 0 });
   await expect(page.getByRole('dialog')).toContainText('fault monkey pods every 10s');
   await page.getByRole('button', { name: 'Start', exact: true }).press('Enter');
   await expect(page.getByRole('region', { name: 'active faults' })).toBeVisible();
@@ -32,11 +28,10 @@ test('the keyboard switches the chaos monkey on and off, an embed replays it, an
   const name = 'Chaos monkey summary';
   const summary = page.getByRole('region', { name });
   await expect(summary).toContainText('It injected 2 faults, but nobody was visiting.');
-  expect((await new AxeBuilder({ page }).include(`[aria-label="${name}"]`).analyze()).violations).toEqual([]);
 
   await passTime(page, 1);
-  const embed = await page.context().newPage();
-  await embed.goto(`${baseURL}/embed.html#${runFragment(await recordingOf(page))}`);
+  const embed = await context.newPage();
+  await embed.goto(`./embed.html#${runFragment(await recordingOf(page))}`);
   await embed.getByRole('button', { name: 'Run' }).click();
   await expect(embed.getByRole('region', { name })).toHaveText((await summary.textContent()) ?? '');
   await embed.close();

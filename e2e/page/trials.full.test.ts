@@ -1,15 +1,16 @@
-import { expect, test } from '@playwright/test';
-import { SMALL_DUMP } from '../src/drill/snapshot/cluster.testing.ts';
-import { BARE, choose, openCluster } from './cluster-page.ts';
+import { SMALL_DUMP } from '../../src/drill/snapshot/cluster.testing.ts';
+import { BARE, choose, openCluster } from '../cluster-page.ts';
+import { expect, test } from './harness/index.ts';
+import { controlReplays } from './replays.ts';
 
 test('Try every node and zone can be cancelled, and opens the run of a result', async ({ page }) => {
-  test.slow();
-  // With one worker, most faults are still waiting when the test cancels.
-  await page.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 }));
+  const replays = await controlReplays(page);
   await openCluster(page, BARE);
   await choose(page, 'Open your cluster');
   const file = { name: 'cluster.json', mimeType: 'application/json', buffer: Buffer.from(SMALL_DUMP) };
   await page.getByRole('dialog').locator('input[type=file]').first().setInputFiles(file);
+  // Half of the faults are still waiting when the test cancels.
+  await replays.hold(6);
   await page.getByRole('button', { name: 'Try every node and zone' }).click();
 
   const results = page.getByRole('dialog', { name: 'Try every node and zone' });

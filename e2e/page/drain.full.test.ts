@@ -1,15 +1,16 @@
-import { expect, test } from '@playwright/test';
-import { dropFault, openPaused, pasteLine, run } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import { openPaused, pasteLine, run } from '../cluster-page.ts';
+import { passTime, passTimeUntil } from '../session.ts';
+import { applyFault } from './actions.ts';
+import { expect, test } from './harness/index.ts';
 
-test('a dragged drain runs kubectl beside a busy terminal, and its chip stops it', async ({ page }) => {
+test('Drain runs kubectl beside a busy terminal, and its chip stops it', async ({ page }) => {
   const cluster = await openPaused(page);
   await run(cluster, 'cd /tmp; kubectl create deployment web --image=nginx --replicas=2');
   await run(cluster, 'kubectl create pdb web --selector=app=web --min-available=2; kubectl rollout status deploy web');
   await pasteLine(page, 'sleep 600');
   await passTime(page, 3);
 
-  await dropFault(cluster, 'drain', cluster.target('machine:worker-1'));
+  await applyFault(cluster, 'drain', cluster.target('machine:worker-1'));
   await expect(cluster.terminal).toContainText('kubectl drain worker-1 --ignore-daemonsets --delete-emptydir-data');
   await passTimeUntil(page.getByText('The drain of worker-1 is blocked.').first());
   const stop = page.getByRole('button', { name: 'Stop the drain and uncordon: worker-1' });
@@ -27,14 +28,13 @@ test('a dragged drain runs kubectl beside a busy terminal, and its chip stops it
 });
 
 test('What if… unblocks the drain of a snapshot with another budget @sweep', async ({ page }) => {
-  test.slow();
   const cluster = await openPaused(page, '#example=production');
   await expect(page.locator('[data-fault]')).toHaveText(['Power off', 'Drain', 'Zone outage']);
   await page.getByRole('button', { name: 'More faults' }).click();
   await expect(page.getByRole('menuitem', { name: /^Kill/ })).toBeVisible();
   await expect(page.getByRole('menuitem', { name: /^Memory leak/ })).toHaveCount(0);
   await page.keyboard.press('Escape');
-  await dropFault(cluster, 'drain', cluster.target('machine:ip-10-0-1-79'), { x: 0.5, y: 0.1 });
+  await applyFault(cluster, 'drain', cluster.target('machine:ip-10-0-1-79'));
   await passTime(page, 20);
 
   await page.getByRole('tab', { name: 'Apps' }).click();
@@ -47,6 +47,6 @@ test('What if… unblocks the drain of a snapshot with another budget @sweep', a
   await page.getByRole('combobox', { name: 'PodDisruptionBudget' }).selectOption('a budget of maxUnavailable 1');
   await page.getByRole('button', { name: 'Compare' }).click();
   const verdict = page.locator('p[data-verdict]');
-  await expect(verdict).toContainText('The drain only finishes in B.', { timeout: 240_000 });
+  await expect(verdict).toContainText('The drain only finishes in B.');
   await expect(verdict).toContainText('A simulation of scheduling');
 });
