@@ -245,7 +245,12 @@ const Row = memo(
     const run = useRun();
     const element = useRef<HTMLTableRowElement>(null);
     useEffect(() => {
-      if (chosen) element.current?.scrollIntoView({ block: 'nearest' });
+      const target = element.current;
+      if (!chosen || target === null) return undefined;
+      // The entry's card loads late and narrows the log, so rows wrap and push this one away. The observer also reports the first size.
+      const observer = new ResizeObserver(() => target.scrollIntoView({ block: 'nearest' }));
+      observer.observe(target);
+      return () => observer.disconnect();
     }, [chosen]);
     const { subject, change } =
       row.written === undefined
