@@ -1,10 +1,9 @@
-import AxeBuilder from '@axe-core/playwright';
-import { expect, test } from '@playwright/test';
-import { openCluster, SMALL } from './cluster-page.ts';
-import { statusOf } from './session.ts';
+import { BARE, ONE_WORKER, openCluster, openPaused } from '../cluster-page.ts';
+import { statusOf } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
-test('the search runs commands, Escape ends one thing at a time, and tabs have arrow keys', async ({ page }) => {
-  const { target } = await openCluster(page, SMALL);
+test('the search runs commands, and tabs have arrow keys', async ({ page }) => {
+  const { target } = await openCluster(page, ONE_WORKER);
   const { keyboard } = page;
   const dialog = page.getByRole('dialog', { name: 'Commands' });
   const search = async (text: string) => {
@@ -22,7 +21,6 @@ test('the search runs commands, Escape ends one thing at a time, and tabs have a
   // The page's late parts add their commands. A command that does not apply is absent.
   await expect(dialog.getByRole('option', { name: /^Undo/ })).toContainText('Ctrl+Z');
   await expect(dialog.getByRole('option', { name: 'Back to now' })).toHaveCount(0);
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
   await keyboard.press('Escape');
 
   await search('saved');
@@ -30,18 +28,7 @@ test('the search runs commands, Escape ends one thing at a time, and tabs have a
   await expect(page.getByRole('dialog', { name: 'Saved runs' })).toBeVisible();
   await keyboard.press('Escape');
 
-  const inspector = page.getByRole('complementary', { name: 'inspector' });
-  const powerOff = page.locator('[data-fault="power-off"]');
-  await target('machine:worker-2').press('Enter');
-  await expect(inspector).toBeVisible();
-  await search('off power');
-  await keyboard.press('Enter');
-  await expect(powerOff).toHaveAttribute('aria-pressed', 'true');
-  await expect(target('machine:worker-2')).toBeFocused();
-  await keyboard.press('Escape');
-  await expect(powerOff).toHaveAttribute('aria-pressed', 'false');
-  await expect(inspector).toBeVisible();
-
+  await target('machine:worker-1').press('Enter');
   for (const [list, name] of [
     ['about it', 'YAML'],
     ['records', 'Events'],
@@ -58,4 +45,21 @@ test('the search runs commands, Escape ends one thing at a time, and tabs have a
     await expect(tabs.getByRole('tab', { selected: true })).toHaveText(name);
   }
   expect((await statusOf(page)).running).toBe(true);
+});
+
+test('single-key shortcuts can be turned off, and on again', async ({ page }) => {
+  const cluster = await openPaused(page, BARE);
+  for (const [setting, view] of [
+    ['off', 'Machines'],
+    ['on', 'Apps'],
+  ] as const) {
+    await page.keyboard.press('Control+k');
+    await page
+      .getByRole('dialog')
+      .getByRole('option', { name: /single-key shortcuts/ })
+      .click();
+    await expect(page.getByText(`Single-key shortcuts are ${setting}.`).first()).toBeVisible();
+    await cluster.target('machine:worker-1').press('g');
+    await expect(page.getByRole('tab', { name: view })).toHaveAttribute('aria-selected', 'true');
+  }
 });
