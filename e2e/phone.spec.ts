@@ -1,8 +1,9 @@
-// A phone, by touch.
+// A phone and a tablet, by touch.
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { boxOf, smallTargets } from './cluster-page.ts';
+import { boxOf, choose, ONE_WORKER, openPaused, smallTargets } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
+import { passTimeUntil } from './session.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
 
@@ -94,9 +95,20 @@ test('a beginner looks up a term, and finds Apply and the course’s search on t
   await expect(page.locator('[data-lesson]')).toHaveText([/Zalando/]);
 });
 
-test('the tour tells a phone to tap @sweep', async ({ page }) => {
-  await page.goto('./#tour=architecture&placement=in-thread');
-  const tour = page.getByRole('group', { name: /^The architecture/ });
-  await expect(tour).toContainText('Tap Next to go on.');
-  await expect(tour).not.toContainText('arrow keys');
+test('on a tablet, the dashboard says that the run is paused, and its controls are large enough for fingers @sweep', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const cluster = await openPaused(page, ONE_WORKER);
+  const dashboard = page.getByRole('region', { name: 'dashboard' });
+  // Beside the inspector, the toolbar has no room for Add.
+  await cluster.target('machine:worker-1').tap({ position: { x: 100, y: 8 } });
+  await choose(page, 'nginx × 6', 'More faults');
+  await passTimeUntil(cluster.terminal.filter({ hasText: 'service/web exposed' }), 0.2);
+  await page.getByRole('tab', { name: 'Dashboard' }).tap();
+  await expect(dashboard.getByText('The run is paused')).toBeInViewport();
+  await expect(dashboard.getByRole('button', { name: 'Resume' })).toBeVisible();
+  await dashboard.getByRole('row', { name: /web Deployment/ }).tap();
+  await expect(dashboard.getByRole('button', { name: 'Delete' })).toBeVisible();
+  expect(await smallTargets(page, 32)).toEqual([]);
 });
