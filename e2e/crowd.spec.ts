@@ -1,19 +1,14 @@
 // The picture for many machines: zones, nodes and Pods in groups, above a folded control plane.
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, closeAllPages, dropFault, openCluster, openPaused, run, type ClusterPage } from './cluster-page.ts';
-import { passTimeUntil, pauseRun, resumeRun, statusOf } from './session.ts';
+import { boxOf, dropFault, openCluster, openPaused, run } from './cluster-page.ts';
+import { passTime, passTimeUntil, pauseRun, statusOf } from './session.ts';
 
-let cluster: ClusterPage;
-let page: Page;
+const titleOf = (page: Page) =>
+  page.getByRole('complementary', { name: 'inspector' }).getByRole('heading', { level: 2 });
 
-test.afterAll(closeAllPages);
-
-const machine = (name: string) => cluster.target(`machine:${name}`);
-const title = () => page.getByRole('complementary', { name: 'inspector' }).getByRole('heading', { level: 2 });
-
-test('a large cluster is drawn by zone, with a search, a zoom and faults on its zones', async ({ page: own }) => {
-  page = own;
-  cluster = await openPaused(page, '#controlPlanes=1&workers=13&zones=3&nodes=light&placement=in-thread');
+test('a large cluster is drawn by zone, with a search, a zoom and faults on its zones', async ({ page }) => {
+  const cluster = await openPaused(page, '#controlPlanes=1&workers=13&zones=3&nodes=light&placement=in-thread');
+  const machine = (name: string) => cluster.target(`machine:${name}`);
   await run(cluster, 'kubectl create deployment cart --image=nginx --replicas=2; kubectl cordon worker-5');
   await run(cluster, 'kubectl create deployment cart-cache --image=nginx --replicas=3');
   await run(cluster, `kubectl run big --image=nginx --overrides='{"spec":{"nodeSelector":{"size":"big"}}}'`);
@@ -50,41 +45,36 @@ test('a large cluster is drawn by zone, with a search, a zoom and faults on its 
   await expect(machine('cp-1')).toHaveAttribute('data-state', 'off');
   await page.getByRole('button', { name: 'Control plane', expanded: false }).click();
   await cluster.target('component:cp-1/etcd').click();
-  await expect(title()).toHaveText('etcd on cp-1');
+  await expect(titleOf(page)).toHaveText('etcd on cp-1');
 });
 
-test.describe('151 workers', () => {
-  test.describe.configure({ mode: 'serial' });
-
+test('151 workers share Web Workers, and each can be selected, zoomed into and broken @sweep', async ({ page }) => {
   // Enough for machines to share Web Workers, and for nodes without names.
-  test.beforeAll(async ({ browser }) => {
-    page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-    cluster = await openCluster(page, '#controlPlanes=1&workers=151');
-  });
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=151');
+  const machine = (name: string) => cluster.target(`machine:${name}`);
+  await pauseRun(page);
+  expect((await statusOf(page)).placement).toBe('pool');
 
-  test('share Web Workers and all fit the pane, and a double click zooms into one @sweep', async () => {
-    expect((await statusOf(page)).placement).toBe('pool');
+  await test.step('all fit the pane, and a double click zooms into one', async () => {
     await expect(machine('worker-151')).toBeInViewport({ ratio: 1 });
     await expect(cluster.target('component:worker-100/kubelet')).toHaveCount(0);
     await machine('worker-100').dblclick();
-    await expect(title()).toHaveText('worker-100');
+    await expect(titleOf(page)).toHaveText('worker-100');
     await cluster.target('component:worker-100/kubelet').click();
-    await expect(title()).toHaveText('kubelet on worker-100');
+    await expect(titleOf(page)).toHaveText('kubelet on worker-100');
     await page.getByRole('button', { name: /^All nodes/ }).click();
   });
 
-  test('the arrow keys go from worker to worker, and Enter selects one @sweep', async () => {
+  await test.step('the arrow keys go from worker to worker, and Enter selects one', async () => {
     await expect(page.getByRole('group', { name: /^151 workers; / })).toHaveCount(1);
     await machine('worker-1').press('ArrowDown');
     await expect(machine('worker-2')).toBeFocused();
     await machine('worker-2').press('Enter');
-    await expect(title()).toHaveText('worker-2');
+    await expect(titleOf(page)).toHaveText('worker-2');
     await page.getByRole('button', { name: 'Close the inspector' }).click();
   });
 
-  test('a fault falls on the machine under the pointer; Belief shows who has not heard of it @sweep', async () => {
-    // After 40 s, the control plane notices.
-    await pauseRun(page);
+  await test.step('a fault falls on the machine under the pointer; Belief shows who has not heard of it', async () => {
     await dropFault(cluster, 'power-off', machine('worker-57'));
     await expect(machine('worker-57')).toHaveAttribute('data-state', 'off');
     await page.keyboard.press('b');
@@ -92,15 +82,15 @@ test.describe('151 workers', () => {
     await expect(machine('worker-57')).toHaveAttribute('title', /Node Ready/);
     await page.keyboard.press('b');
     await expect(machine('worker-57')).toHaveAttribute('data-state', 'off');
-    await resumeRun(page);
   });
 
-  test('the wheel zooms into a node, where a click selects a Pod @sweep', async () => {
+  await test.step('the wheel zooms into a node, where a click selects a Pod', async () => {
     await run(cluster, `kubectl run web --image=nginx --overrides='{"spec":{"nodeName":"worker-80"}}'`);
+    await passTime(page, 2);
     await machine('worker-80').hover();
     await page.mouse.wheel(0, -100);
     await expect.poll(async () => (await boxOf(machine('worker-80'))).width).toBeGreaterThan(600);
     await machine('worker-80').getByRole('button', { name: 'web', exact: true }).click();
-    await expect(title()).toHaveText('web');
+    await expect(titleOf(page)).toHaveText('web');
   });
 });

@@ -1,12 +1,12 @@
 // No word is cut or covered in any example. With PICTURES=folder, each checked moment is saved as a screenshot.
 import { expect, test, type Page } from '@playwright/test';
 import { EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts';
-import { booted, closeAllPages } from './cluster-page.ts';
+import { closeAllPages } from './cluster-page.ts';
 import { illegibleText } from './legible.ts';
 import { passTime } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
-const MAIN_CASES = ['opening', 'rolling-update', 'checkout'];
+const MAIN_CASES = ['rolling-update', 'checkout'];
 const VIEWS = { machines: 'Machines', apps: 'Apps', calls: 'Calls' } as const;
 const SMALL = { width: 1280, height: 720 };
 const LARGE = { width: 1920, height: 1080 };
@@ -24,8 +24,7 @@ async function open(page: Page, example: Example): Promise<void> {
   const previous = await page.$('main');
   await page.goto(`./#example=${example.name}&seed=1&placement=in-thread`);
   await previous?.waitForElementState('hidden');
-  if (example === OPENING) await booted(page);
-  else await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
+  await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
   await passTime(page, 5);
 }
 
@@ -60,33 +59,31 @@ async function checkEveryView(page: Page, { name, mode }: Example, state: string
 const inject = (page: Page, command: string): Promise<unknown> =>
   page.evaluate((command) => window.kubarium.session()?.input({ kind: 'fault', command }), command);
 
-for (const example of [OPENING, ...EXAMPLES]) {
+async function expectLegible(page: Page, example: Example): Promise<void> {
   const { name, steps } = example;
-  test(`${name} is legible, healthy and broken${MAIN_CASES.includes(name) ? '' : ' @sweep'}`, async () => {
-    const page = shared;
-    await open(page, example);
-    const faults = await checkEveryView(page, example, 'healthy');
-    for (const [i] of steps.entries()) {
-      await page.getByRole('button', { name: /^Try:/ }).dispatchEvent('click');
-      // A fault needs an answer of the page before the time goes on.
-      await passTime(page, 0.3);
-      await passTime(page, SECONDS_PER_STEP);
-      faults.push(...(await check(page, `${name}, step ${i + 1}`)));
-    }
-    const hasLostMachine = (await page.locator('[data-look=off]').count()) > 0;
-    const [slow, lost] = name === 'production' ? ['ip-10-0-1-17', 'ip-10-0-2-17'] : ['worker-1', 'worker-2'];
-    if (!hasLostMachine) await inject(page, `power-off ${lost}`);
-    await inject(page, `latency 1500ms ${slow} for 10m`);
-    await passTime(page, 15);
-    faults.push(...(await checkEveryView(page, example, 'broken')));
-    // By now the cluster has noticed, and the Pods show it.
-    await passTime(page, 45);
-    faults.push(...(await checkEveryView(page, example, 'NotReady')));
-    expect(faults).toEqual([]);
-  });
+  await open(page, example);
+  const faults = await checkEveryView(page, example, 'healthy');
+  for (const [i] of steps.entries()) {
+    await page.getByRole('button', { name: /^Try:/ }).dispatchEvent('click');
+    // A fault needs an answer of the page before the time goes on.
+    await passTime(page, 0.3);
+    await passTime(page, SECONDS_PER_STEP);
+    faults.push(...(await check(page, `${name}, step ${i + 1}`)));
+  }
+  const hasLostMachine = (await page.locator('[data-look=off]').count()) > 0;
+  const [slow, lost] = name === 'production' ? ['ip-10-0-1-17', 'ip-10-0-2-17'] : ['worker-1', 'worker-2'];
+  if (!hasLostMachine) await inject(page, `power-off ${lost}`);
+  await inject(page, `latency 1500ms ${slow} for 10m`);
+  await passTime(page, 15);
+  faults.push(...(await checkEveryView(page, example, 'broken')));
+  // By now the cluster has noticed, and the Pods show it.
+  await passTime(page, 45);
+  faults.push(...(await checkEveryView(page, example, 'NotReady')));
+  expect(faults).toEqual([]);
 }
 
-test('the check finds planted faults, and accepts what only looks like one', async ({ page }) => {
+test('the check finds planted faults, and none in the opening, healthy or broken', async () => {
+  const page = shared;
   const narrow = 'width: 70px; white-space: nowrap; overflow: hidden';
   const line = '<svg width="200" height="20" style="position: absolute"><path d="M0 10H200" stroke="red"/></svg>';
   await page.setContent(`
@@ -122,4 +119,11 @@ test('the check finds planted faults, and accepts what only looks like one', asy
     'overlaps: "Above" and "Below" in main',
     'crossed: "Struck through" in main',
   ]);
+  await page.setContent('');
+  await expectLegible(page, OPENING);
 });
+
+for (const example of EXAMPLES) {
+  const tag = MAIN_CASES.includes(example.name) ? '' : ' @sweep';
+  test(`${example.name} is legible, healthy and broken${tag}`, () => expectLegible(shared, example));
+}

@@ -6,7 +6,7 @@ import { unzipSync } from 'fflate';
 import { scormPackage } from '../src/course/homework/scorm-package.ts';
 import { listenLocally } from '../src/gateway/listen.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
-import { boxOf, openPaused, pasteLine, run } from './cluster-page.ts';
+import { boxOf, ONE_WORKER, openPaused, pasteLine, run } from './cluster-page.ts';
 import { driveFirefox, type DrivenBrowser } from './firefox.ts';
 import { half, hostilePage, loads } from './hostile-page.ts';
 import { serveDist } from './serve-dist.ts';
@@ -22,7 +22,6 @@ declare global {
   }
 }
 
-const SMALLEST = '#controlPlanes=1&workers=1&placement=in-thread';
 const SLOWLY = { timeout: 300_000 };
 const SITE = 'http://localhost:8080';
 
@@ -89,7 +88,13 @@ async function serveAndOpen([html, site]: readonly string[]): Promise<void> {
     `open ${site}`,
   ];
   await type({ kind: 'line', text: lines.join('; ') });
-  await session?.setSpeed(10);
+}
+
+/** Runs in the page. Like `passTime`, in any browser and inside a course's frame. */
+async function passSecond(): Promise<void> {
+  const session = (window.course ?? window).kubarium.session();
+  await session?.pause();
+  await session?.runUntil((await session.status()).now + 1_000_000);
 }
 
 /** Runs in the page. */
@@ -123,9 +128,12 @@ function replaceNotFound(html: string): void {
 }
 
 async function provoke(browser: DrivenBrowser, listener: string): Promise<void> {
-  const pane = () => browser.evaluate(readPane);
+  const pane = async () => {
+    await browser.evaluate(passSecond);
+    return browser.evaluate(readPane);
+  };
   const click = async (height: number, button: 0 | 1): Promise<void> => {
-    const { box } = await pane();
+    const { box } = await browser.evaluate(readPane);
     if (box) await browser.clickAt(Math.round(box.x + box.width / 2), Math.round(box.y + box.height * height), button);
   };
   // A test can't look into the frame in every browser, so a click that arrives shows that the page is there.
@@ -136,7 +144,7 @@ async function provoke(browser: DrivenBrowser, listener: string): Promise<void> 
   const served = `<meta http-equiv="refresh" content="86400">${hostilePage(listener)}`;
   await browser.evaluate(serveAndOpen, [served, SITE]);
   await browser.evaluate(replaceNotFound, hostilePage(listener).replace('"sent"', '"original"'));
-  await expect.poll(pane, SLOWLY).toMatchObject({ isOpaque: true });
+  await expect.poll(pane, { ...SLOWLY, intervals: [50] }).toMatchObject({ isOpaque: true });
   await clickUntil(0.75, '/?name=sent');
 
   // The unsanitized page links to the 404 page. A load that ends late can replace either, so this starts over until both were clicked.
@@ -170,7 +178,7 @@ for (const name of ['Chromium', 'Firefox', 'WebKit'])
       }).on('connection', () => leaks.push('connection'));
       const listener = `http://127.0.0.1:${await listenLocally(server, 0)}`;
       try {
-        await browser.goto(new URL(SMALLEST, place === 'in the single file' ? fileUrl() : served.url));
+        await browser.goto(new URL(ONE_WORKER, place === 'in the single file' ? fileUrl() : served.url));
         if (isScorm) await expect.poll(() => browser.evaluate(startHomework), SLOWLY).toBe(true);
         const status = () => browser.evaluate(() => (window.course ?? window).kubarium?.session()?.status());
         await expect.poll(status, SLOWLY).toMatchObject({ running: true, speed: 1 });
@@ -207,7 +215,7 @@ const IMAGE = {
 };
 
 test('a page that reloads every second can still be read, filled in and left by keyboard', async ({ page }) => {
-  const cluster = await openPaused(page, SMALLEST);
+  const cluster = await openPaused(page, ONE_WORKER);
   const pane = page.getByRole('complementary', { name: 'browser' });
   const frame = pane.frameLocator('iframe');
   const [heading, name] = [frame.getByRole('heading'), frame.getByLabel('Name')];

@@ -3,7 +3,7 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { boxOf } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { passTime, pauseRun } from './session.ts';
+import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 const PHONE = { width: 390, height: 664 };
 const ZOOMED = { width: 640, height: 360 };
@@ -103,11 +103,13 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
     await lesson.press('Next');
   };
   await lesson.open('tour');
+  await pauseRun(page);
   await expectInView(target(page, 'machine:worker-1'), button(page, 'Next'));
   const { violations } = await new AxeBuilder({ page })
     .withTags(['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'])
     .analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+  // The lesson resumes the run whenever a step needs it, and holds it for its question.
   await next();
   await expectAtBothSizes(page, target(page, 'component:cp-1/kube-apiserver'), lesson.panel);
   await lesson.press('kubectl get nodes');
@@ -120,10 +122,11 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
   await lesson.press('Continue without a guess');
   await lesson.press(/^kubectl create deployment/);
   await expect(lesson.terminal).toContainText('created');
+  await pauseRun(page);
   await expectAtBothSizes(page, target(page, 'machine:worker-1'), target(page, 'machine:worker-2'));
 
   // The end of a step closes the inspector.
-  await lesson.waitFor('reveal');
+  await passTimeUntil(page.locator('body:has([data-stage=reveal])'));
   const scheduler = target(page, 'component:cp-1/kube-scheduler');
   // At the map's lower edge, it is in the way of the status line, which grows after the fault.
   await pauseRun(page);

@@ -10,8 +10,9 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
 
 test('the opening works with only the keyboard and speech', async ({ page }) => {
   await page.goto('./#example=opening&placement=in-thread');
-  await expect(page.getByRole('group', { name: 'requests' })).toContainText('100%');
+  await expect(page.locator('html')).toHaveAttribute('data-invites');
   await pauseRun(page);
+  await passTimeUntil(page.getByRole('group', { name: 'requests' }).filter({ hasText: '100%' }));
   const { hear, phrases } = await listen(page);
   const worker = page.locator('[data-target="machine:worker-2"]');
   await expect(page.getByRole('application')).toHaveAccessibleName('zoomable map');
