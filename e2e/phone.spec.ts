@@ -107,8 +107,8 @@ test('on a tablet, the dashboard says that the run is paused, and its controls a
   await passTimeUntil(cluster.terminal.filter({ hasText: 'service/web exposed' }), 0.2);
   await page.getByRole('tab', { name: 'Dashboard' }).tap();
   await expect(dashboard.getByText('The run is paused')).toBeInViewport();
-  await expect(dashboard.getByRole('button', { name: 'Resume' })).toBeVisible();
-  await dashboard.getByRole('row', { name: /web Deployment/ }).tap();
+  await dashboard.getByRole('button', { name: 'Resume' }).tap();
+  await dashboard.getByRole('row', { name: /web Deployment/ }).click();
   await expect(dashboard.getByRole('button', { name: 'Delete' })).toBeVisible();
   expect(await smallTargets(page, 32)).toEqual([]);
 });
