@@ -1,9 +1,10 @@
 // Chromium really has a small heap here, so the tab crashes unless the page stops in time.
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { GROWING_DEPLOYMENT } from '../src/cluster/growth.testing.ts';
 import { booted, openPaused, run } from './cluster-page.ts';
+import { button } from './saved-runs.ts';
 import { autosavesOf, resumeRun, statusOf } from './session.ts';
 
 test.use({
@@ -13,8 +14,6 @@ test.use({
     { scope: 'worker' },
   ],
 });
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 test('a link to 5,000 workers gets an estimate and a smaller cluster, and a long boot can be cancelled @sweep', async ({
   page,

@@ -9,11 +9,14 @@ import {
   boxOf,
   choose,
   closeAllPages,
-  expectSpeed,
-  openCluster,
   expectBelowMap,
+  ONE_WORKER,
+  openCluster,
+  openPaused,
 } from './cluster-page.ts';
+import { button } from './saved-runs.ts';
 import { serveDist } from './serve-dist.ts';
+import { pauseRun } from './session.ts';
 
 test.afterAll(closeAllPages);
 
@@ -38,7 +41,6 @@ async function untilUpdated(page: Page): Promise<void> {
   await expect.poll(builds, { timeout: 360_000 }).toHaveLength(2);
 }
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const choiceOf = (page: Page) => page.getByRole('region', { name: 'Offline use', exact: true });
 const questionOf = (page: Page) => page.getByRole('region', { name: 'Keep Kubarium for offline use?' });
 
@@ -97,7 +99,10 @@ async function passDelay(page: Page): Promise<void> {
 
 const MB = 1_000_000;
 
-const isReady = (page: Page) => expectSpeed(page, '1×');
+async function isReady(page: Page): Promise<void> {
+  await booted(page);
+  await pauseRun(page);
+}
 
 test('after the first visit the page boots a cluster without a server, and a new build shows at the next reload', async ({
   page,
@@ -106,8 +111,7 @@ test('after the first visit the page boots a cluster without a server, and a new
   await cp(process.env['DIST'] ?? 'dist', dist, { recursive: true });
   const served = await serveDist('/any/path/', dist);
   try {
-    // A small cluster leaves time for the copy, even on a slow machine.
-    await page.goto(`${served.url}#controlPlanes=1&workers=1&placement=in-thread`);
+    await page.goto(`${served.url}${BARE}`);
     await isReady(page);
     await isWhole(page);
     const first = await keptBuilds(page);
@@ -143,7 +147,8 @@ test('after the first visit the page boots a cluster without a server, and a new
     await expect.poll(() => keptBuilds(page), { timeout: 200_000 }).toEqual([first[0]?.replace(/\w+$/, 'new')]);
 
     served.close();
-    await page.reload();
+    await page.goto('about:blank');
+    await page.goto(`${served.url}${ONE_WORKER}`);
     await expect(page).toHaveTitle('New Kubarium');
     await isReady(page);
     await expect(page.locator('[data-target="machine:worker-1"]')).toHaveAttribute('data-state', 'on');
@@ -158,7 +163,7 @@ test('after the first visit the page boots a cluster without a server, and a new
 });
 
 test('the offline copy has every page, and is no larger than promised', async ({ page }) => {
-  await openCluster(page, BARE);
+  await openPaused(page, BARE);
   await isWhole(page);
   const kept = await page.evaluate(async () => {
     const [name = ''] = await caches.keys();
