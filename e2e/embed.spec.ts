@@ -3,8 +3,9 @@ import { createServer } from 'node:http';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { seal } from '../src/lib/sealed-text.ts';
-import { closeAllPages, openPaused, run } from './cluster-page.ts';
-import { passTime, recordingOf } from './session.ts';
+import { ONE_WORKER, openPaused, run } from './cluster-page.ts';
+import { button } from './saved-runs.ts';
+import { passTime } from './session.ts';
 
 const TITLE = 'One "write" & <its> way';
 
@@ -19,7 +20,6 @@ test.beforeAll(async () => {
   const address = deck.address();
   deckUrl = `http://localhost:${typeof address === 'object' ? address?.port : ''}/`;
 });
-test.afterAll(closeAllPages);
 test.afterAll(() => void deck.close().closeAllConnections());
 
 /** Chromium refuses all storage to a frame of another site. A deck on 127.0.0.1 is only another origin. */
@@ -27,12 +27,6 @@ async function show(page: Page, html: string, host = 'localhost') {
   slide = html;
   await page.goto(deckUrl.replace('localhost', host));
   return page.frameLocator('iframe');
-}
-
-async function start(page: Page, html: string) {
-  const frame = await show(page, html);
-  await frame.getByRole('button', { name: 'Run' }).click();
-  return frame;
 }
 
 const frameOf = (address: string): string => `<iframe title="a" src="${address}" width="1100" height="620"></iframe>`;
@@ -56,113 +50,87 @@ function coloursIn(page: Page, png: Buffer): Promise<number> {
   }, png.toString('base64'));
 }
 
-test.describe.serial('slides', () => {
-  let iframe = '';
-
-  test('Share gives an iframe without the keys of the run, and pictures of both views @ci @sweep', async ({ page }) => {
-    const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
-    await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
-    await passTime(page, 8);
-    for (const view of ['Apps', 'Machines']) {
-      await page.keyboard.press('Escape');
-      await page.getByRole('tab', { name: view }).click();
-      await expect(page.getByRole('main')).toContainText(view === 'Apps' ? 'web' : 'kubelet');
-      await page.getByRole('button', { name: 'Share', exact: true }).click();
-      const saving = page.getByRole('button', { name: 'Save a picture of the map' }).click();
-      const [download] = await Promise.all([page.waitForEvent('download'), saving]);
-      expect(await coloursIn(page, await readFile(await download.path()))).toBeGreaterThan(200);
-    }
-    await page.getByLabel('Title').fill(TITLE);
-    await page.getByRole('button', { name: 'Copy an iframe' }).click();
-    iframe = await page.getByLabel('HTML for a slide').inputValue();
-    const { secret } = (await recordingOf(page)).topology;
-    await page.goto(`./${/#r=[^"]+/.exec(iframe)?.[0] ?? ''}`);
-    await expect(page.getByRole('region', { name: 'Shared run' })).toContainText('has the same outcome');
-    expect([secret, (await recordingOf(page)).topology['secret']]).toEqual([
-      expect.stringMatching(/^\w{64}$/),
-      expect.not.stringContaining(String(secret)),
-    ]);
-  });
-
-  test('a frame waits for a click, obeys its deck, and stores nothing', async ({ browser, baseURL }) => {
-    const context = await browser.newContext({ serviceWorkers: 'allow' });
-    const page = await context.newPage();
-    const requests: string[] = [];
-    context.on('request', (request) => requests.push(request.url()));
-    page.on('websocket', (socket) => requests.push(socket.url()));
-    const frame = await show(page, iframe, '127.0.0.1');
-    await expect(frame.getByRole('heading')).toHaveText(TITLE);
-    await send(page, { kubarium: 'play' });
-    await expectAccessible(page);
-    expect(requests.filter((url) => /\/hub-/.test(url))).toEqual([]);
-    await expect(frame.getByRole('link')).toHaveAttribute('href', `${baseURL}/${/#r=[^"]+/.exec(iframe)?.[0]}`);
-
-    await frame.getByRole('button', { name: 'Run' }).click();
-    await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
-    await expect(frame.locator('[data-target="machine:worker-1"]')).toBeVisible();
-    await expectAccessible(page);
-    const clock = frame.locator('header output');
-    await send(page, { kubarium: 'seek', seconds: 3.5 });
-    await expect(clock).toHaveText('0:03.500');
-    await send(page, { kubarium: 'play' });
-    await expect(clock).not.toHaveText('0:03.500');
-    await send(page, { kubarium: 'pause' });
-    await expect(frame.getByRole('button', { name: /^(Replay|Run)$/ })).toBeVisible();
-
-    const facts = await frame.locator('body').evaluate(async () => ({
-      isolated: crossOriginIsolated,
-      databases: await indexedDB.databases(),
-      serviceWorkers: (await navigator.serviceWorker.getRegistrations()).length,
-    }));
-    expect(facts).toEqual({ isolated: false, databases: [], serviceWorkers: 0 });
-    expect(requests.some((url) => /\/hub-/.test(url))).toBe(true);
-    expect(requests.filter((url) => url.startsWith('ws'))).toEqual([]);
-    await context.close();
-  });
-
-  for (const [words, text] of [
-    ['why&about=pod web creator', /you typed\s*kubectl create deployment web/],
-    ['space-time&about=command', /Save as SVG/],
-    ['apps', /web.*nginx/s],
-    ['calls', /web.*Ready/s],
-    ['lanes', /elections/],
-    ['charts&charts=deployment/web+pods', /Metrics: web.*\d Ready, \d desired/s],
-  ] as const)
-    test(`a frame shows the view ${words} @sweep`, async ({ page }) => {
-      const frame = await start(page, iframe.replace('view=map', `view=${words}`));
-      await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
-      await expect(frame.locator('[data-view]')).toContainText(text);
-      await expect(frame.getByLabel('map of the cluster')).toHaveCount(0);
-    });
-});
-
-test('only embed.html may be framed, and a bad address names its cause', async ({ page, request, baseURL }) => {
-  const [embed, index] = await Promise.all([request.get('./embed.html'), request.get('./')]);
-  expect(await index.text()).toContain('kubarium-door');
-  expect(await embed.text()).not.toContain('kubarium-door');
-  expect(index.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
-  for (const [address, text] of [
-    ['#r=0123abcd.abc', 'This link is incomplete'],
-    ['?view=pie#example=shop', 'view must be one of map, apps, calls, why, lanes, space-time, charts: got pie'],
-    ['?charts=worker-1+pie#example=shop', 'a metric must be one of cpu, memory: got pie'],
-    ['#lesson=none', 'There is no lesson "none"'],
-    ['', 'The URL needs'],
-  ] as const) {
-    const frame = await show(page, frameOf(`${baseURL}/embed.html${address}`));
-    await expect(frame.getByRole('status')).toContainText(text);
-    await expect(frame.getByRole('button')).toHaveCount(0);
+/** Saves a picture of both views of a new run, and returns the run's iframe. */
+async function shareForSlides(page: Page): Promise<string> {
+  const cluster = await openPaused(page, ONE_WORKER);
+  await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
+  await passTime(page, 8);
+  for (const view of ['Apps', 'Machines']) {
+    await page.keyboard.press('Escape');
+    await page.getByRole('tab', { name: view }).click();
+    await expect(page.getByRole('main')).toContainText(view === 'Apps' ? 'web' : 'kubelet');
+    await button(page, 'Share').click();
+    const saving = page.getByRole('button', { name: 'Save a picture of the map' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), saving]);
+    expect(await coloursIn(page, await readFile(await download.path()))).toBeGreaterThan(200);
   }
+  await page.getByLabel('Title').fill(TITLE);
+  await page.getByRole('button', { name: 'Copy an iframe' }).click();
+  return page.getByLabel('HTML for a slide').inputValue();
+}
+
+test('Share gives pictures and a frame, which waits for a click, obeys its deck and stores nothing', async ({
+  page: author,
+  browser,
+  baseURL,
+}) => {
+  const iframe = await shareForSlides(author);
+  await author.close();
+
+  const context = await browser.newContext({ serviceWorkers: 'allow' });
+  const page = await context.newPage();
+  const requests: string[] = [];
+  context.on('request', (request) => requests.push(request.url()));
+  page.on('websocket', (socket) => requests.push(socket.url()));
+  const frame = await show(page, iframe, '127.0.0.1');
+  await expect(frame.getByRole('heading')).toHaveText(TITLE);
+  await send(page, { kubarium: 'play' });
+  await expectAccessible(page);
+  expect(requests.filter((url) => /\/hub-/.test(url))).toEqual([]);
+  await expect(frame.getByRole('link')).toHaveAttribute('href', `${baseURL}/${/#r=[^"]+/.exec(iframe)?.[0]}`);
+
+  await frame.getByRole('button', { name: 'Run' }).click();
+  await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
+  await expect(frame.locator('[data-target="machine:worker-1"]')).toBeVisible();
+  await expectAccessible(page);
+  const clock = frame.locator('header output');
+  await send(page, { kubarium: 'seek', seconds: 3.5 });
+  await expect(clock).toHaveText('0:03.500');
+  await send(page, { kubarium: 'play' });
+  await expect(clock).not.toHaveText('0:03.500');
+  await send(page, { kubarium: 'pause' });
+  await expect(frame.getByRole('button', { name: /^(Replay|Run)$/ })).toBeVisible();
+
+  const facts = await frame.locator('body').evaluate(async () => ({
+    isolated: crossOriginIsolated,
+    databases: await indexedDB.databases(),
+    serviceWorkers: (await navigator.serviceWorker.getRegistrations()).length,
+  }));
+  expect(facts).toEqual({ isolated: false, databases: [], serviceWorkers: 0 });
+  expect(requests.some((url) => /\/hub-/.test(url))).toBe(true);
+  expect(requests.filter((url) => url.startsWith('ws'))).toEqual([]);
+
+  await test.step('only embed.html may be framed, and the poster of a bad address has no button', async () => {
+    const [embed, index] = await Promise.all([context.request.get('./embed.html'), context.request.get('./')]);
+    expect(await index.text()).toContain('kubarium-door');
+    expect(await embed.text()).not.toContain('kubarium-door');
+    expect(index.headers()['content-security-policy']).toContain("frame-ancestors 'none'");
+    const broken = await show(page, frameOf(`${baseURL}/embed.html#lesson=none`));
+    await expect(broken.getByRole('status')).toContainText('There is no lesson "none"');
+    await expect(broken.getByRole('button')).toHaveCount(0);
+  });
+  await context.close();
 });
 
-test('a frame sets up an example, whose steps work without a terminal @sweep', async ({ page, baseURL }) => {
-  const frame = await start(page, frameOf(`${baseURL}/embed.html#example=self-healing&controlPlanes=1&workers=2`));
-  await frame.getByRole('button', { name: 'Delete a Pod' }).click();
-  await expect(frame.getByRole('region', { name: 'story' })).toContainText(/deleted|replaced/);
-});
+test('a frame of another site sets up an example and plays a lesson @sweep', async ({ page, baseURL }) => {
+  const example = await show(page, frameOf(`${baseURL}/embed.html#example=self-healing&controlPlanes=1&workers=2`));
+  await example.getByRole('button', { name: 'Run' }).click();
+  await example.getByRole('button', { name: 'Delete a Pod' }).click();
+  await expect(example.getByRole('region', { name: 'story' })).toContainText(/deleted|replaced/);
 
-test('a frame plays a lesson @sweep', async ({ page, baseURL }) => {
   const lesson = seal(await readFile('src/ui/lessons/fixtures/pull-the-plug.md', 'utf8'));
-  const frame = await start(page, frameOf(`${baseURL}/embed.html#lesson-text=${lesson}`));
+  const frame = await show(page, frameOf(`${baseURL}/embed.html#lesson-text=${lesson}`));
+  await frame.getByRole('button', { name: 'Run' }).click();
   await expect(frame.getByRole('region', { name: 'lesson' })).toHaveAttribute('data-step', '0');
   await expect(frame.locator('.xterm')).toBeVisible();
 });

@@ -1,5 +1,5 @@
 // The teacher's files, results and choices stay in the browser until they choose Clear. Each is a record of its own, so tabs add to
-// each other's. e2e/saved-work.spec.ts opens the first version of this database.
+// each other's. e2e/page/saved-lessons.full.test.ts opens the first version of this database.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Grade } from '../../course/homework/grade.ts';
 import type { FillOptions } from '../../course/homework/lms/fill.ts';

@@ -1,7 +1,7 @@
-import { expect, test } from '@playwright/test';
-import { AWKWARD_CLUSTER, CANARY, listOf } from '../src/snapshot/dump.testing.ts';
-import { BARE, booted, choose, dropFile, openCluster } from './cluster-page.ts';
-import { autosavesOf, recordingOf } from './session.ts';
+import { AWKWARD_CLUSTER, CANARY, listOf } from '../../src/snapshot/dump.testing.ts';
+import { BARE, booted, choose, dropFile, openCluster } from '../cluster-page.ts';
+import { autosavesOf, pauseRun, recordingOf } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
 test('a dropped snapshot opens with a summary, is saved without its secrets, and survives a reload', async ({
   page,
@@ -18,6 +18,7 @@ test('a dropped snapshot opens with a summary, is saved without its secrets, and
   const summary = page.getByRole('dialog', { name: 'Snapshot summary' });
   await summary.getByRole('button', { name: 'Show the cluster' }).click();
   await booted(page);
+  await pauseRun(page);
   expect((await recordingOf(page)).inputs.filter((input) => JSON.stringify(input).includes('cluster.json'))).toEqual(
     [],
   );
