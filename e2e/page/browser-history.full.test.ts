@@ -1,27 +1,26 @@
 // The browser's loads are part of the run, so lessons, Why?, Undo and links all know them.
-import { expect, test, type Locator, type Page } from '@playwright/test';
-import { fragmentOf } from '../src/ui/lessons/address.ts';
-import { runFragment } from '../src/ui/share/run-link.ts';
-import { closeAllPages, openPaused, run } from './cluster-page.ts';
-import { LessonPage } from './lesson-page.ts';
-import { passTime, passTimeUntil, recordingOf } from './session.ts';
-
-test.afterAll(closeAllPages);
+import type { Locator, Page } from '@playwright/test';
+import { fragmentOf } from '../../src/ui/lessons/address.ts';
+import { runFragment } from '../../src/ui/share/run-link.ts';
+import { cellsOf, headingOf, paneOf, resultOf } from '../browser-pane.ts';
+import { ONE_WORKER, openCluster, run } from '../cluster-page.ts';
+import { LessonPage } from '../lesson-page.ts';
+import { passTime, passTimeUntil, pauseRun, recordingOf } from '../session.ts';
+import { applyFault } from './actions.ts';
+import { expect, test } from './harness/index.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
-const paneOf = (page: Page): Locator => page.getByRole('complementary', { name: 'browser' });
-const resultOf = (page: Page): Locator => paneOf(page).locator('[data-result]');
 const pageOf = (page: Page): Locator => paneOf(page).frameLocator('iframe').locator('body');
-const cellsOf = (page: Page): Promise<(string | null)[]> =>
-  paneOf(page)
-    .getByRole('toolbar', { name: 'Recent loads' })
-    .getByRole('button')
-    .evaluateAll((cells) => cells.slice(-5).map((cell) => cell.getAttribute('aria-label')));
+const lastLoadsOf = (page: Page): Promise<(string | null)[]> =>
+  cellsOf(page).evaluateAll((cells) => cells.slice(-5).map((cell) => cell.getAttribute('aria-label')));
+const hasRun = (page: Page): Promise<void> =>
+  expect.poll(() => page.evaluate(() => window.kubarium.session() !== undefined)).toBe(true);
 
 test('Why? explains a failed load, Undo brings the page back despite reloads, and a link shows the same', async ({
   page,
 }) => {
-  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const cluster = await openCluster(page, ONE_WORKER);
+  await pauseRun(page);
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await run(cluster, 'kubectl create service nodeport web --tcp=80:80 --node-port=30080');
   await passTime(page, 15);
@@ -35,24 +34,24 @@ test('Why? explains a failed load, Undo brings the page back despite reloads, an
     await button(page, 'Reload').click();
     await passTime(page, 1);
   }
-  await passTimeUntil(paneOf(page).getByRole('group', { name: 'Error page' }));
+  await passTimeUntil(paneOf(page).getByRole('group', { name: 'Error page' }), 5);
   await paneOf(page).getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByText('worker-1 is down').first()).toBeVisible();
   await expect(page.getByText('your browser').first()).toBeVisible();
 
   await button(page, 'Undo').click();
   await expect(page.getByText(/before: fault power-off worker-1/).first()).toBeVisible();
-  await page.waitForFunction(() => window.kubarium.session() !== undefined);
+  await hasRun(page);
   await expect(pageOf(page)).toContainText('Welcome to nginx');
-  const before = await cellsOf(page);
+  const before = await lastLoadsOf(page);
   await passTime(page, 3);
-  await expect.poll(() => cellsOf(page)).not.toEqual(before);
+  await expect.poll(() => lastLoadsOf(page)).not.toEqual(before);
   await expect(resultOf(page)).toContainText('200');
 
   const recording = await recordingOf(page);
   const reader = await page.context().newPage();
   await reader.goto(`./#${runFragment({ ...recording, moment: recording.until, view: { browser: true } })}`);
-  await expect.poll(() => cellsOf(reader)).toEqual(await cellsOf(page));
+  await expect.poll(() => lastLoadsOf(reader)).toEqual(await lastLoadsOf(page));
   await expect(pageOf(reader)).toContainText('Welcome to nginx');
 });
 
@@ -97,4 +96,29 @@ test('a lesson opens the browser once, also after a reload, and judges its page'
   await lesson.waitFor('reveal', 'end');
   await expect(pageOf(page)).toContainText('It works');
   expect(lesson.problems).toEqual([]);
+});
+
+test('the shop goes to 2.0, fails in a power cut, and comes back with Undo', async ({ page }) => {
+  await page.goto('./#example=opening&controlPlanes=1&workers=1&placement=in-thread');
+  await expect(headingOf(page, 'The Shop 1.0')).toBeVisible();
+  await expect(paneOf(page).getByLabel('Every second')).toBeChecked();
+  await pauseRun(page);
+  await button(page, 'Roll out 2.0').click();
+  await passTimeUntil(headingOf(page, 'The Shop 2.0'));
+  await expect(cellsOf(page).first()).toHaveText('1');
+  await passTimeUntil(cellsOf(page).first().filter({ hasText: '2' }), 5);
+  await passTime(page, 20);
+
+  const machine = page.locator('[data-target="machine:worker-1"]');
+  await applyFault({ page }, 'power-off', machine);
+  await passTimeUntil(cellsOf(page).filter({ hasText: '×' }), 2);
+  await expect(machine).toHaveAccessibleName(/off/);
+  await page.getByRole('banner').getByRole('button', { name: /^Undo/ }).click();
+  await expect(machine).not.toHaveAccessibleName(/off/);
+  await hasRun(page);
+  await expect(headingOf(page, 'The Shop 2.0')).toBeVisible();
+  const before = await cellsOf(page).last().getAttribute('aria-label');
+  await passTime(page, 10);
+  await expect(cellsOf(page).last()).not.toHaveAccessibleName(before ?? '');
+  await expect(cellsOf(page).filter({ hasNotText: '2' })).toHaveCount(0);
 });
