@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { openCluster, run } from './cluster-page.ts';
+import { ONE_WORKER, openCluster, run } from './cluster-page.ts';
 import { autosavesOf, recordingOf } from './session.ts';
 
 /** Types without waiting for the page. Keys such as `{Escape}` stand in braces. */
@@ -9,7 +9,8 @@ async function type({ keyboard }: Page, keys: string): Promise<void> {
 }
 
 test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }) => {
-  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  // Keys arrive while earlier commands are still at work, so the clock runs.
+  const cluster = await openCluster(page, ONE_WORKER);
   const { terminal } = cluster;
   const vim = page.getByRole('group', { name: 'vim' });
   const text = page.locator('[data-editor] .view-lines');
@@ -65,6 +66,10 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await expect(vim).toContainText('INSERT');
     await page.getByRole('button', { name: 'Save and close' }).click();
     await expect(terminal).toContainText(/configmap\/colours edited\s*laptop/);
+    await type(page, 'k edit cm colours\n');
+    await expect(vim).toBeVisible();
+    await page.getByRole('button', { name: 'Save and close' }).click();
+    await expect(terminal).toContainText(/Edit cancelled, no changes made.\s*laptop/);
   });
 
   await test.step('a failed write over ssh keeps the text', async () => {

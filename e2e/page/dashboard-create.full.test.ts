@@ -1,9 +1,9 @@
-import { expect, test } from '@playwright/test';
-import { openPaused, run, SMALL } from './cluster-page.ts';
-import { passTime } from './session.ts';
+import { ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { passTimeUntil } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
 test("the dashboard's Create opens a template in a new file, which Apply creates @sweep", async ({ page }) => {
-  const cluster = await openPaused(page, SMALL);
+  const cluster = await openPaused(page, ONE_WORKER);
   await run(cluster, "kubectl create namespace team; echo '# mine' > my-deployment.yaml");
   await page.getByRole('tab', { name: 'Dashboard' }).click();
   const dashboard = page.getByRole('region', { name: 'dashboard' });
@@ -16,11 +16,9 @@ test("the dashboard's Create opens a template in a new file, which Apply creates
     await dashboard.getByRole('button', { name: 'Create' }).click();
     await expect(page.getByRole('combobox', { name: 'file' })).toHaveValue(`${name}.yaml`);
     await page.getByRole('button', { name: 'Apply', exact: true }).click();
-    await expect(async () => {
-      await passTime(page, 1);
-      expect(await dashboard.getByRole('row', { name }).count()).toBe(1);
-    }).toPass();
+    await passTimeUntil(dashboard.getByRole('row', { name }));
+    await expect(dashboard.getByRole('row', { name })).toHaveCount(1);
   }
   await run(cluster, 'cat my-deployment.yaml');
-  await expect(page.locator('.xterm-rows:visible')).toContainText('# mine');
+  await expect(cluster.terminal).toContainText('# mine');
 });
