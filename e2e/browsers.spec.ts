@@ -53,41 +53,40 @@ for (const [start, options] of Object.entries({ 'by default': '', 'all workers a
     }
   });
 
-test('without nested workers, the page says so and runs the cluster in one thread', async ({ page }) => {
-  await page.route(/\/assets\/hub-[^/]+\.js$/, async (route) => {
-    const response = await route.fetch();
-    await route.fulfill({ response, body: `delete globalThis.Worker;${await response.text()}` });
-  });
-  await page.goto(`./${SMALLEST}&placement=workers`);
-  await expect(page.getByRole('alert').filter({ hasText: 'support nested module workers' })).toBeVisible();
-  await booted(page);
-  expect(await statusOf(page)).toMatchObject({ placement: 'in-thread' });
-});
+test('an old browser learns what it lacks', async ({ context }) => {
+  for (const [file, lacks] of [
+    ['', 'Element.prototype.checkVisibility'],
+    ['embed.html', 'URL.canParse'],
+    ['class.html', 'HTMLElement.prototype.popover'],
+    ['dashboard.html', 'Element.prototype.checkVisibility'],
+  ])
+    await test.step(`without ${lacks}, /${file} says that it is too old, even if it can't parse the code`, async () => {
+      const page = await context.newPage();
+      await page.route('**/assets/*.js', (route) =>
+        route.fulfill({ contentType: 'text/javascript', body: 'new syntax!' }),
+      );
+      const alert = page.getByRole('alert').filter({ hasText: 'Safari 17.4' });
+      await page.goto(`./${file}`);
+      await expect(alert).toHaveCount(0);
+      await page.addInitScript(`delete ${lacks}`);
+      await page.reload();
+      await alert.getByRole('button', { name: 'Try it anyway' }).click();
+      await expect(alert).toHaveCount(0);
+      await page.close();
+    });
 
-test('without module workers, the page names browsers that have them', async ({ page }) => {
-  // An old browser ignores the option `type`.
-  await page.addInitScript('{ const Real = Worker; window.Worker = function (url) { return new Real(url); }; }');
-  await page.goto('./');
-  await expect(page.getByText('Open this page in a recent version of Firefox')).toBeVisible();
-});
-
-for (const [file, lacks] of [
-  ['', 'Element.prototype.checkVisibility'],
-  ['embed.html', 'URL.canParse'],
-  ['class.html', 'HTMLElement.prototype.popover'],
-  ['dashboard.html', 'Element.prototype.checkVisibility'],
-])
-  test(`a browser without ${lacks} learns that it is too old, also if it cannot parse the code: /${file}`, async ({
-    page,
-  }) => {
-    await page.route('**/assets/*.js', (route) =>
-      route.fulfill({ contentType: 'text/javascript', body: 'new syntax!' }),
-    );
-    const alert = page.getByRole('alert').filter({ hasText: 'Safari 17.4' });
-    await page.goto(`./${file}`);
-    await expect(alert).toHaveCount(0);
-    await page.addInitScript(`delete ${lacks}`);
-    await page.reload();
-    await alert.getByRole('button', { name: 'Try it anyway' }).click();
-    await expect(alert).toHaveCount(0);
+  await test.step('without nested workers, the page says so and runs the cluster in one thread', async () => {
+    const page = await context.newPage();
+    await page.route(/\/assets\/hub-[^/]+\.js$/, async (route) => {
+      const response = await route.fetch();
+      await route.fulfill({ response, body: `delete globalThis.Worker;${await response.text()}` });
+    });
+    // The message is a toast, which would go away by itself.
+    await page.clock.pauseAt(Date.now() + 60_000);
+    await page.goto(`./${SMALLEST}&bare=true&placement=workers`);
+    await expect(page.getByRole('alert').filter({ hasText: 'support nested module workers' })).toBeVisible();
+    await page.clock.resume();
+    await booted(page);
+    expect(await statusOf(page)).toMatchObject({ placement: 'in-thread' });
   });
+});

@@ -1,6 +1,8 @@
-import { expect, test } from '@playwright/test';
-import { choose, dropFault, openPaused, run, BARE } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+// A laptop without a cluster, and the clusters and containers that its user starts.
+import { BARE, choose, openPaused, run } from '../cluster-page.ts';
+import { passTime, passTimeUntil } from '../session.ts';
+import { applyFault } from './actions.ts';
+import { expect, test } from './harness/index.ts';
 
 const OFFER = { name: 'Create a cluster on this laptop' };
 
@@ -30,7 +32,7 @@ test('clusters come and go on an empty laptop, and the past and Undo follow them
 
   await run(laptop, 'k3d cluster create -p 8081:80@loadbalancer');
   await expect(node('minikube')).toHaveCount(0);
-  await dropFault(laptop, 'power-off', node('k3d-k3s-default-server-0').last());
+  await applyFault(laptop, 'power-off', node('k3d-k3s-default-server-0').last());
   await passTimeUntil(page.getByText(/^Powered off for/));
   await page.getByRole('button', { name: 'Browser' }).click();
   await expect(page.getByRole('button', { name: /^localhost:8081/ })).toBeVisible();
@@ -58,4 +60,23 @@ test('the menu leads to the empty start, and an embed has it too', async ({ page
   await page.goto('./embed.html#empty=true');
   await page.getByRole('button', { name: 'Run' }).click();
   await expect(page.getByRole('heading', OFFER)).toBeVisible();
+});
+
+test("a container's menu kills and removes it, and Undo brings it back @sweep", async ({ page }) => {
+  const laptop = await openPaused(page, '#empty=true&placement=in-thread');
+  const row = page.getByRole('region', { name: 'Docker containers on the laptop' });
+  await run(laptop, 'docker run -d --name web -p 8080:80 nginx');
+  await passTime(page, 2);
+
+  await choose(page, 'Open localhost:8080 in the browser', 'web, running, port 8080 to 80');
+  await passTimeUntil(page.locator('[data-result]', { hasText: /^200/ }));
+  await choose(page, 'docker kill web', /^web, running/);
+  await passTimeUntil(row.getByText('exited (137)'));
+  await passTime(page, 1);
+  await choose(page, 'docker rm web', /^web, exited/);
+  await passTime(page, 1);
+  await expect(row).toHaveCount(0);
+
+  await page.getByRole('button', { name: /^Undo/ }).first().click();
+  await expect(row).toContainText('exited (137)');
 });
