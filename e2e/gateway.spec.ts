@@ -2,7 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { LessonPage } from './lesson-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
 
@@ -17,6 +17,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await page.goto('./#example=canary&controlPlanes=1&placement=in-thread');
   const steps = page.getByRole('region', { name: 'example' });
   await expect(steps).toHaveAttribute('aria-busy', 'false');
+  await pauseRun(page);
   await page.getByRole('tab', { name: 'Apps' }).click();
   const card = (kind: string) => page.locator(`[data-card="${kind}"]`);
   const share = (name: string) => page.locator(`[data-share="${name}"]`);

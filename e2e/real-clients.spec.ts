@@ -13,6 +13,7 @@ import {
   choose,
   continueAfterReload,
   dropFault,
+  ONE_WORKER,
   openCluster,
   openPaused,
   run,
@@ -113,12 +114,12 @@ async function showsRealCluster(context: BrowserContext, kubeconfig: string): Pr
   proxy.close();
 }
 
-test('a real kubectl changes the cluster in the page, and the recording replays without it @quick', async ({
+test('a real kubectl changes the cluster in the page, and the recording replays without it', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const cluster = await openCluster(page, '#controlPlanes=1&workers=2&placement=workers');
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=workers');
   await expect(cluster.target('machine:door')).toHaveCount(0);
   const kubeconfig = await connectDialog(page, 'yours');
   expect(statSync(kubeconfig).mode & 0o777).toBe(0o600);
@@ -153,7 +154,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
     'from inside\n',
   );
   await showsRealCluster(context, kubeconfig);
-  await dropFault(cluster, 'latency', cluster.target('machine:worker-2'), { x: 0.5, y: 0.5 });
+  await dropFault(cluster, 'latency', cluster.target('machine:worker-1'), { x: 0.5, y: 0.5 });
   expect((await shell.kubectl('scale', 'deploy/web', '--replicas=1')).text).toBe('deployment.apps/web scaled\n');
   await expect(page.locator(RUNNING_PODS)).toHaveCount(1);
 
@@ -202,10 +203,20 @@ test('one page has the gateway at a time: another page can take it, and gives it
   });
 });
 
-test('a new run gets the gateway, and a run without a gateway says so @sweep', async ({ page }) => {
+test('the shown branch and a new run get the gateway, and a run without a gateway says so @sweep', async ({ page }) => {
   await openCluster(page, SMALL);
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
+  const found = async () => (await shell.kubectl('get', 'configmap', 'made', '-o', 'name')).text;
+  expect((await shell.kubectl('create', 'configmap', 'made')).code).toBe(0);
+
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect.poll(found).toContain('(NotFound)');
+  await page.getByRole('button', { name: 'Branch B' }).click();
+  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await expect.poll(found).toBe('configmap/made\n');
+
   const watch = shell.kubectl('get', 'pods', '-w');
   await expect(page.getByRole('button', { name: 'Connect kubectl, 1 connected' })).toBeVisible();
   await choose(page, 'New cluster');
@@ -228,7 +239,7 @@ test('a new run gets the gateway, and a run without a gateway says so @sweep', a
 });
 
 test('kubectl wakes a resting cluster, and reaches the Undo of a reloaded run @sweep', async ({ page }) => {
-  const cluster = await openPaused(page, '#controlPlanes=1&workers=1&placement=in-thread');
+  const cluster = await openPaused(page, ONE_WORKER);
   const shell = new Shell(await connectDialog(page, 'yours'));
   await page.keyboard.press('Escape');
   await page.evaluate(() => localStorage.setItem('kubarium.threads', 'workers'));
@@ -299,19 +310,4 @@ test.describe('in a browser that has never had the token', () => {
     expect(cached).toContain('<title>');
     expect(cached).not.toContain(token);
   });
-});
-
-test('a real kubectl reaches the shown branch @sweep', async ({ page }) => {
-  await openCluster(page, '#controlPlanes=1&workers=1&placement=in-thread');
-  const shell = new Shell(await connectDialog(page, 'yours'));
-  await page.keyboard.press('Escape');
-  const found = async () => (await shell.kubectl('get', 'configmap', 'made', '-o', 'name')).text;
-  expect((await shell.kubectl('create', 'configmap', 'made')).code).toBe(0);
-
-  await page.getByRole('button', { name: 'Undo', exact: true }).click();
-  await page.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect.poll(found).toContain('(NotFound)');
-  await page.getByRole('button', { name: 'Branch B' }).click();
-  await page.getByRole('button', { name: 'Show', exact: true }).click();
-  await expect.poll(found).toBe('configmap/made\n');
 });
