@@ -18,7 +18,7 @@ export async function startClassServer(name?: string) {
     /Kubarium: (\S+)[^]*open (\S+) and type the code (\w+)[^]*█[^]*link: (\S+)/.exec(printed) ?? [];
   const stop = (): void => {
     server.kill();
-    rmSync(folder, { recursive: true });
+    rmSync(folder, { recursive: true, force: true });
   };
   return { own, address, code, link, stop };
 }
