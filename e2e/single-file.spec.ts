@@ -1,24 +1,23 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
-import { BARE, booted, choose, dropFault, pasteLine } from './cluster-page.ts';
+import { expect, test, type Page } from '@playwright/test';
+import { clusterOf } from './class-page.ts';
+import { BARE, booted, choose, dropFault, ONE_WORKER, pasteLine, run } from './cluster-page.ts';
 import { openTeacherTool } from './course-page.ts';
 import { press } from './exam-page.ts';
 import { RAN, runJavaScript } from './javascript-run.ts';
 import { LessonPage } from './lesson-page.ts';
 import { replayInNode } from './replay.ts';
-import { passTime, recordingOf, statusOf } from './session.ts';
+import { passTime, passTimeUntil, pauseRun, recordingOf, statusOf } from './session.ts';
 import { fileUrl, LESSON, look, save, watchProblems } from './single-file.ts';
 
 test.use({ offline: true });
 
-test('the file runs Web Workers, JavaScript and Helm from disk, and Node replays its run to the same hash', async ({
-  page,
-}) => {
+async function runWorkers(page: Page): Promise<void> {
   const problems = watchProblems(page);
   await page.goto(`${fileUrl()}#controlPlanes=1&workers=1&placement=workers`);
   await booted(page);
-  const terminal = page.locator('.xterm-rows:visible');
-  const target = (id: string) => page.locator(`[data-target="${id}"]`);
+  await pauseRun(page);
+  const { terminal, target } = clusterOf(page);
   await expect(terminal).toContainText('$');
   await page.evaluate(runJavaScript);
   await expect(terminal).toContainText(RAN);
@@ -29,17 +28,18 @@ test('the file runs Web Workers, JavaScript and Helm from disk, and Node replays
   const recording = await recordingOf(page);
   expect(replayInNode(recording, 'in-thread')).toMatchObject({ hash: recording.hash, verdict: 'exact' });
   expect(problems).toEqual([]);
-});
+}
 
-test('the file saves itself, keeps its path out of links, and outlasts a cleared localStorage', async ({ page }) => {
+async function saveItself(page: Page): Promise<void> {
   await page.goto(fileUrl('dist/index.html') + BARE);
   await expect(page.getByRole('heading')).toHaveText('This folder needs a web server');
   await page.evaluate(() => localStorage.setItem('kubarium.theme', 'dark'));
   const problems = watchProblems(page);
   await page.getByRole('link', { name: 'kubarium.html' }).click();
   await booted(page);
+  await pauseRun(page);
   await page.getByRole('tab', { name: 'Work' }).click();
-  await pasteLine(page, 'echo "</script>é$((6 * 7))"');
+  await run(clusterOf(page), 'echo "</script>é$((6 * 7))"');
   await expect(page.locator('.xterm-rows:visible')).toContainText('</script>é42');
   await press(page, 'Share');
   await press(page, 'Copy a link');
@@ -58,6 +58,16 @@ test('the file saves itself, keeps its path out of links, and outlasts a cleared
   writeFileSync(demo, readFileSync(demo).subarray(0, 5_000_000));
   await page.reload();
   await expect(page.getByRole('status')).toContainText('incomplete or damaged');
+}
+
+test('the file works from disk', async ({ page, browser }) => {
+  await test.step('it runs Web Workers, JavaScript and Helm, and Node replays its run to the same hash', () =>
+    runWorkers(page));
+  await page.close();
+  const other = await browser.newPage({ offline: true });
+  await test.step('it saves itself, keeps its path out of links, and outlasts a cleared localStorage', () =>
+    saveItself(other));
+  await other.close();
 });
 
 test('an assignment is made, solved and graded with files alone @sweep', async ({ page }) => {
@@ -100,19 +110,23 @@ test('the editor, vim, the dashboard, Help and a dropped file work without stora
     };
     for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) Object.defineProperty(window, name, { get });
   });
-  await page.goto(`${fileUrl()}#controlPlanes=1&workers=1&placement=in-thread`);
+  await page.goto(fileUrl() + ONE_WORKER);
   await booted(page);
-  await pasteLine(page, 'kubectl run seen --image=nginx');
+  await pauseRun(page);
+  await run(clusterOf(page), 'kubectl run seen --image=nginx');
   const warning = page.getByRole('alert').filter({ hasText: 'Your work is not saved' });
   expect(readFileSync(await save(page, 'Download the run'), 'utf8')).toContain('kubectl run seen');
   await press(warning, 'Close');
   await page.getByRole('tab', { name: 'Dashboard' }).click();
-  await expect(page.getByRole('row', { name: /seen/ }).first()).toBeVisible();
+  await passTimeUntil(page.getByRole('row', { name: /seen/ }));
   await pasteLine(page, 'vi a.yaml');
+  await passTime(page, 1);
   await page.keyboard.type('i]');
   await expect(page.getByText('INSERT')).toBeVisible();
   await press(page, 'Save and close');
+  await passTime(page, 1);
   await pasteLine(page, 'nano a.yaml');
+  await passTime(page, 1);
   // The mark comes from the editor's own worker.
   await expect(page.locator('.squiggly-error').first()).toBeAttached();
   await press(page, 'Save and close');
