@@ -1,6 +1,9 @@
 // Actions of a learner in a lesson. They use only what the page shows.
+import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
+import { fragmentOf } from '../src/ui/lessons/address.ts';
 import { pasteLine } from './cluster-page.ts';
+import { recordingOf } from './session.ts';
 
 export type Stage = 'boot' | 'setup' | 'failed' | 'predict' | 'act' | 'reveal' | 'trial' | 'end';
 
@@ -33,6 +36,12 @@ export class LessonPage {
     await this.ready();
   }
 
+  /** As `open`, for a lesson that comes in a link. */
+  async openText(text: string): Promise<void> {
+    await this.page.goto(`./#${fragmentOf({ text })}&placement=in-thread`);
+    await this.ready();
+  }
+
   async ready(): Promise<void> {
     await this.waitFor('predict', 'act', 'reveal', 'end', 'failed');
     expect(await this.stage(), await this.read()).not.toBe('failed');
@@ -46,9 +55,17 @@ export class LessonPage {
     await expect(this.panel).toHaveAttribute('data-stage', new RegExp(`^(${stages.join('|')})$`));
   }
 
+  /** An element of the map, such as `machine:worker-1`. */
+  readonly target = (id: string): Locator => this.page.locator(`[data-target="${id}"]`);
+
   /** The text of the column, with its buttons. */
   async read(): Promise<string> {
     return this.panel.innerText();
+  }
+
+  /** The number of faults in the shown branch, healed or not. */
+  async faultCount(): Promise<number> {
+    return (await recordingOf(this.page)).inputs.filter(({ kind }) => kind === 'fault').length;
   }
 
   /** Answers the open question: a time in seconds (the flag stops at or after it), a number, or the labels of options. */
@@ -80,13 +97,28 @@ export class LessonPage {
 
   /** Skips the wait, unless the result is there already. A skip ends after ten minutes of the cluster's time. */
   async skipToResult(): Promise<void> {
-    // The button can go at any moment, so a real click could wait for ever.
-    await this.panel
-      .getByRole('button', { name: 'Skip the wait' })
-      .evaluateAll((buttons) => buttons.forEach((button) => button instanceof HTMLElement && button.click()));
+    const isSkippingOrDone = async (): Promise<boolean> =>
+      (await this.stage()) === 'reveal' || clickIfPresent(this.panel.getByRole('button', { name: 'Skip the wait' }));
+    await expect.poll(isSkippingOrDone, { message: 'the lesson offers to skip the wait', intervals: [50] }).toBe(true);
     await this.waitFor('reveal');
   }
 }
+
+/** For a button that can go at any moment, so that a real click could wait for ever. Resolves to whether it was there. */
+const clickIfPresent = (button: Locator): Promise<boolean> =>
+  button.evaluateAll((found) => {
+    for (const element of found) if (element instanceof HTMLElement) element.click();
+    return found.length > 0;
+  });
+
+/** Opens a text in the editor for lessons and experiments. */
+export const openInEditor = (page: Page, text: string): Promise<void> =>
+  page
+    .getByRole('dialog', { name: /Write an? / })
+    .getByLabel('Open a file')
+    .setInputFiles({ name: 'a.md', mimeType: '', buffer: Buffer.from(text) });
+
+export const lessonFixture = (name: string): string => readFileSync(`src/ui/lessons/fixtures/${name}`, 'utf8');
 
 async function moveFlag(slider: Locator, seconds: number): Promise<void> {
   await slider.press('End');

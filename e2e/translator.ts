@@ -1,3 +1,6 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { passTime, statusOf } from './session.ts';
+
 /**
  * Runs in the page, and imitates a browser's translator. It honours `translate="no"`, and it puts «» around each text that it translates.
  * `wrap` replaces each text node with two `font` elements, as Chrome does. `merge` writes neighbouring texts into the first of their nodes.
@@ -32,7 +35,7 @@ export function startTranslator(style: 'wrap' | 'merge'): void {
 }
 
 /** Runs in the page. Lists the translated texts that are code, a command or a name. */
-export function wronglyTranslated(): string[] {
+function wronglyTranslated(): string[] {
   const NAME =
     /^(?:(?:cp|worker)-\d|kube-[a-z-]+|kubelet|containerd|coredns\S*|shop\S*|web\S*|kubectl (?:get|apply|delete).*|\/registry\/\S+)$/;
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -51,4 +54,20 @@ export function wronglyTranslated(): string[] {
       found.add(parent.outerHTML.slice(0, 160));
   }
   return [...found];
+}
+
+/** An element's text without the translator's marks. */
+export const plain = async (locator: Locator): Promise<string> =>
+  ((await locator.textContent()) ?? '').replace(/[«»]/g, '');
+
+export async function expectSound(page: Page): Promise<void> {
+  expect.soft(await page.evaluate(wronglyTranslated)).toEqual([]);
+  await expect(page.getByRole('alert').filter({ hasText: /stopped working|unexpected error occurred/ })).toHaveCount(0);
+}
+
+export async function expectClockMoves(page: Page): Promise<void> {
+  await passTime(page, 3);
+  const seconds = Math.floor((await statusOf(page)).now / 1_000_000);
+  const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}.`;
+  await expect.poll(() => plain(page.getByTitle('virtual time', { exact: true }))).toContain(time);
 }

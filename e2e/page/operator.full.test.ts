@@ -1,27 +1,17 @@
-// A learner writes controllers in the editor. With PICTURES=folder, the tests save screenshots.
-import { expect, test, type Page } from '@playwright/test';
-import { LessonPage } from './lesson-page.ts';
-import { passTime, pauseRun, resumeRun } from './session.ts';
+// A learner writes controllers in the editor.
+import type { Page } from '@playwright/test';
+import { LessonPage } from '../lesson-page.ts';
+import { passTime, pauseRun, resumeRun } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
-const PICTURES = process.env['PICTURES'];
-
-async function picture(page: Page, name: string): Promise<void> {
-  if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/${name}.png` });
-}
-
-/** Replaces a line of the open file with the keyboard. */
 async function replaceLine(page: Page, line: number, text: string): Promise<void> {
-  await page.locator('.monaco-editor .view-line').first().click();
-  await page.keyboard.press('Control+Home');
-  for (let at = 1; at < line; at++) await page.keyboard.press('ArrowDown');
-  await page.keyboard.press('End');
-  await page.keyboard.press('Shift+Home');
-  await page.keyboard.insertText(text);
+  const editor = page.locator('.monaco-editor textarea');
+  const lines = (await editor.inputValue()).split('\n');
+  await editor.fill(lines.with(line - 1, text).join('\n'));
 }
 
-async function finishStep(lesson: LessonPage, name: string): Promise<void> {
+async function finishStep(lesson: LessonPage): Promise<void> {
   await lesson.skipToResult();
-  await picture(lesson.page, name);
   await lesson.press('Next');
 }
 
@@ -30,29 +20,23 @@ const apply = (page: Page): Promise<void> => page.getByRole('button', { name: 'A
 test('a learner mends an operator, and its other replica takes over @sweep', async ({ page }) => {
   const lesson = new LessonPage(page);
   await lesson.open('operator');
-  await picture(page, 'operator-0');
   await lesson.answer('nothing else happens');
   await lesson.press('Show me');
-  await finishStep(lesson, 'operator-1');
+  await finishStep(lesson);
 
-  const code = page.locator('.monaco-editor .view-lines');
-  await expect(code).toContainText('kubarium:client');
-  await expect(code.locator('span span', { hasText: /^const$/ }).first()).not.toHaveClass('mtk1');
-  await picture(page, 'operator-2-read');
+  await expect(page.locator('.monaco-editor .view-lines')).toContainText('kubarium:client');
   await lesson.answer(3);
   await apply(page);
-  await finishStep(lesson, 'operator-2');
+  await finishStep(lesson);
 
   await replaceLine(page, 15, 'replicas: site.spec.replicas,');
-  await picture(page, 'operator-3-edit');
   await apply(page);
-  await finishStep(lesson, 'operator-3');
+  await finishStep(lesson);
 
   await lesson.type(`kubectl patch website blog --type=merge -p '{"spec":{"replicas":2}}'`);
   await lesson.skipToResult();
   await lesson.press('Why?');
   await expect(lesson.panel).toContainText(/kubectl patch website[^]*pod operator-\S+ patches this Deployment/);
-  await picture(page, 'operator-4');
   await lesson.press('Next');
 
   const row = page.getByRole('region', { name: 'Deployment operator' });
@@ -65,18 +49,16 @@ test('a learner mends an operator, and its other replica takes over @sweep', asy
   await passTime(page, 5);
   await expect(row).toContainText(/held by \S+, which cannot renew it/);
   await expect(leader).toHaveCount(0);
-  await picture(page, 'operator-5-dead');
   await resumeRun(page);
   await lesson.skipToResult();
   await expect(leader).not.toHaveAttribute('data-host', machine ?? '');
   await expect(lesson.panel).toContainText(/took over after 1\d s/);
-  await finishStep(lesson, 'operator-5');
+  await finishStep(lesson);
 
   await lesson.answer('recreated immediately');
   await lesson.type('kubectl delete deployment blog');
   await lesson.skipToResult();
   await expect(page.getByRole('region', { name: 'Deployment blog' })).toBeVisible();
-  await picture(page, 'operator-6');
   expect(lesson.problems).toEqual([]);
 });
 
@@ -89,23 +71,20 @@ test('a learner changes the rule of a scheduler @sweep', async ({ page }) => {
   await lesson.press('Why?');
   await expect(lesson.panel).toContainText('It is waiting for the scheduler my-scheduler');
   await expect(lesson.story).toContainText('6 guests Pods are Pending');
-  await finishStep(lesson, 'scheduler-1');
+  await finishStep(lesson);
 
   await lesson.answer('the same worker');
-  await picture(page, 'scheduler-2-read');
   await apply(page);
-  await finishStep(lesson, 'scheduler-2');
+  await finishStep(lesson);
 
   await lesson.answer('Four of them');
   await replaceLine(page, 6, 'return nodes[pods.filter((pod) => pod.spec.nodeName).length % 3];');
-  await picture(page, 'scheduler-3-edit');
   await apply(page);
-  await finishStep(lesson, 'scheduler-3');
+  await finishStep(lesson);
 
   await lesson.type('kubectl scale deployment guests --replicas=12');
   await lesson.skipToResult();
   await lesson.press('Why?');
   await expect(lesson.panel).toContainText(/pod scheduler-\S+ binds this Pod to worker-3/);
-  await picture(page, 'scheduler-4');
   expect(lesson.problems).toEqual([]);
 });

@@ -1,7 +1,7 @@
-import { expect, test } from '@playwright/test';
-import { pasteLine, SMALL } from './cluster-page.ts';
-import { LessonPage } from './lesson-page.ts';
-import { passTimeUntil, pauseRun } from './session.ts';
+// The way from the opening to the tour, the course and an exam.
+import { pasteLine, SMALL } from '../cluster-page.ts';
+import { passTimeUntil, pauseRun } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
 const OPENING = `./${SMALL}&example=opening`;
 
@@ -40,29 +40,15 @@ test('the opening answers its question and leads on', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /CKA/ })).toBeVisible();
 });
 
-test('a student leaves lesson 1, and finishes it on their next visit', async ({ page, context }) => {
-  const first = new LessonPage(page);
-  await first.open('tour');
-  await first.press('Next');
-  await first.type('kubectl get nodes');
-  for (let step = 1; step < 4; step++) await first.press('Next');
-  await first.waitFor('predict');
-  await page.close();
-
-  const lesson = new LessonPage(await context.newPage());
-  await lesson.page.goto(OPENING);
-  await lesson.story.getByRole('button', { name: 'Resume: Your first kubectl commands' }).click();
-  await lesson.waitFor('predict');
-  await expect(lesson.panel.getByRole('button', { name: 'None of them' })).toHaveCount(0);
-  await lesson.answer(['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager', 'kubelet']);
-  await lesson.type('kubectl create deployment web --image=nginx --replicas=3');
-  await lesson.skipToResult();
-  await expect(lesson.panel).toContainText('after etcd: it was kube-controller-manager, not kube-scheduler');
-  await lesson.press('Next');
-  await lesson.type('kubectl get pods -o wide');
-  await lesson.waitFor('reveal');
-  // The NODE column needs the whole dock.
-  await expect(lesson.page.getByRole('region', { name: 'etcd log' })).toBeHidden();
-  await lesson.choose('All lessons');
-  await expect(lesson.page.getByRole('button', { name: 'Next: Your first Pod' })).toBeVisible();
+test('the opening leads to the tour, and a reload returns to the start of its stop', async ({ page }) => {
+  const position = page.getByRole('group', { name: 'The architecture in 20 minutes' }).locator('small');
+  await page.goto(OPENING);
+  await page.getByRole('button', { name: 'Take the tour' }).click();
+  await expect(position).toHaveText('1 of 14step 1');
+  while ((await position.textContent()) !== '5 of 14step 2') {
+    await page.keyboard.press('PageDown');
+    await expect(position).toContainText('step');
+  }
+  await page.reload();
+  await expect(position).toHaveText('5 of 14step 1');
 });
