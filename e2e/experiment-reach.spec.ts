@@ -1,96 +1,15 @@
-// An experiment in links, embeds, the single file and a live class.
+// An experiment in embeds, the single file and a live class.
 import { readFile } from 'node:fs/promises';
-import { expect, test, type Browser, type Locator, type Page } from '@playwright/test';
-import { playText } from '../src/course/experiment/stored-play.ts';
-import { seal } from '../src/lib/sealed-text.ts';
-import { LINK_DICTIONARY } from '../src/ui/share/link-dictionary.ts';
+import { expect, test, type Browser, type Page } from '@playwright/test';
 import { startClassServer } from './class-server.ts';
 import { booted, closeAllPages, SMALL } from './cluster-page.ts';
+import { breakIt, button, clock, expectFigures, figuresOf, QUESTION, ready, TINY, verdict } from './experiment-page.ts';
 import { pauseRun } from './session.ts';
 import { fileUrl, look, save, watchProblems } from './single-file.ts';
 
 test.afterAll(closeAllPages);
 
-const QUESTION = 'Which strategy survives a broken image?';
-const text = `---
-kind: experiment
-title: ${QUESTION}
-machines: controlPlanes=1 workers=1 cloud=true
----
-
-~~~setup
-kubectl create deployment web --image=nginx
-kubectl expose deployment web --port=80 --type=LoadBalancer
-run 10s
-visit http://203.0.113.100/ every 250ms
-~~~
-
-~~~variant Recreate
-change deployment/web spec.strategy: {type: Recreate}
-~~~
-
-~~~variant RollingUpdate
-# The default.
-~~~
-
-~~~action Break it
-kubectl set image deployment/web nginx=nginx:none
-run 5s
-~~~
-`;
-const PLAY = playText({ source: { kind: 'file', text }, seed: 1, epoch: 1767225600000000, moves: [], duration: 0 });
-const TINY = `#experiment=&play=${seal(PLAY, { dictionary: LINK_DICTIONARY })}`;
-
-type Screen = Pick<Page, 'getByRole' | 'locator'>;
-
-const button = (page: Screen, name: string): Locator => page.getByRole('button', { name, exact: true });
-const ready = (page: Screen): Promise<void> => page.locator('main[aria-busy=false]').waitFor();
-const verdict = (page: Screen): Locator => page.locator('[data-verdict]');
-const clock = (page: Screen): Locator => page.locator('header output');
 const newPage = async (browser: Browser): Promise<Page> => (await browser.newContext()).newPage();
-
-async function breakIt(page: Screen): Promise<void> {
-  await button(page, 'Break it').click();
-  await button(page, 'Pause').waitFor();
-  await button(page, 'Skip the wait').click();
-  await expect(verdict(page)).toContainText('Only B lost no requests.');
-  await button(page, 'Run').waitFor();
-}
-
-/** The time, and the score of each column. */
-async function figuresOf(page: Screen): Promise<string> {
-  const columns = await page.getByRole('region', { name: /^[AB]: / }).allTextContents();
-  return [await clock(page).textContent(), ...columns.map((column) => /\d+\s*of \d+ failed/.exec(column)?.[0])].join();
-}
-
-const expectFigures = (page: Screen, figures: string): Promise<void> =>
-  expect.poll(() => figuresOf(page)).toBe(figures);
-
-test('a link and a reload bring back the moves and their results', async ({ page, browser }) => {
-  await page.goto(`/${TINY}`);
-  await ready(page);
-  await button(page, 'B').click();
-  await breakIt(page);
-  const figures = await figuresOf(page);
-  expect(figures).toMatch(/,[1-9]\d*\s*of \d+ failed,0\s*of/);
-  await button(page, 'Share').click();
-  await button(page, 'Copy a link').click();
-  const link = await page.getByRole('textbox', { name: 'link to this experiment' }).inputValue();
-  await look(page, 'experiment-share');
-
-  const recipient = await newPage(browser);
-  await recipient.goto(link);
-  await page.reload();
-  await expectFigures(recipient, figures);
-  await expectFigures(page, figures);
-  await expect(page.getByText('You predicted B').first()).toBeVisible();
-  await expect(recipient.getByText('You predicted')).toBeHidden();
-
-  await button(page, 'Close').click();
-  await page.reload();
-  await button(page, 'Share').waitFor();
-  await expect(page.getByText(QUESTION)).toBeHidden();
-});
 
 test('students see all columns, and their predictions are a poll', async ({ page: teacher, browser }) => {
   const server = await startClassServer();

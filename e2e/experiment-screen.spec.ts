@@ -1,9 +1,8 @@
-// What the screen of an experiment shows: the prediction, the columns, the past and Why?.
+// What the screen of an experiment shows: the prediction, the columns, the past, Why? and dragged faults.
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Locator, type Page } from '@playwright/test';
-import { playText } from '../src/course/experiment/stored-play.ts';
-import { seal } from '../src/lib/sealed-text.ts';
-import { LINK_DICTIONARY } from '../src/ui/share/link-dictionary.ts';
+import { expect, test, type Page } from '@playwright/test';
+import { dropFault } from './cluster-page.ts';
+import { breakIt, button, column, fragmentOfExperiment, ready, verdict } from './experiment-page.ts';
 import { illegibleText } from './legible.ts';
 
 const textWith = (view: string): string => `---
@@ -43,27 +42,21 @@ if A.failed > B.failed
 ~~~
 `;
 
-const button = (within: Page | Locator, name: string): Locator => within.getByRole('button', { name, exact: true });
-const column = (page: Page, name: string): Locator => page.getByRole('region', { name });
-
 async function play(page: Page, view: string): Promise<void> {
-  const source = { kind: 'file', text: textWith(view) } as const;
-  const stored = playText({ source, seed: 1, epoch: 1767225600000000, moves: [], duration: 0 });
-  await page.goto(`/#experiment=&play=${seal(stored, { dictionary: LINK_DICTIONARY })}`);
+  await page.goto(`/${fragmentOfExperiment(textWith(view))}`);
   await button(page, 'A').click();
-  await page.locator('main[aria-busy=false]').waitFor();
-  await button(page, 'Break it').click();
+  await ready(page);
+  await breakIt(page);
   await expect(page.getByText('You predicted A, but B did better.', { exact: true })).toBeVisible();
-  await button(page, 'Run').waitFor();
 }
 
-test('the columns tell which variant won and why, now and in the past', async ({ page }) => {
+test('the columns tell which variant won and why, now and in the past, and take dragged faults', async ({ page }) => {
   await play(page, 'machines');
-  const [a, b] = [column(page, 'A: Recreate'), column(page, 'B: RollingUpdate')];
-  await expect(page.locator('[data-verdict]')).toContainText(/^Only B lost no requests\..* Recreate deletes the old/);
+  const [a, b] = [column(page, 'A'), column(page, 'B')];
+  await expect(verdict(page)).toContainText(/^Only B lost no requests\..* Recreate deletes the old/);
   await expect(a.locator('[data-says]')).toContainText('because Service web had no Ready Pod.');
   await expect(b).toContainText('Best');
-  await expect(column(page, 'C: Invalid')).toContainText('must be greater than or equal to 0');
+  await expect(page.getByRole('region', { name: 'C: Invalid' })).toContainText('must be greater than or equal to 0');
   expect(await illegibleText(page, page.getByRole('main'))).toEqual([]);
 
   await button(a, 'Why?').click();
@@ -82,6 +75,18 @@ test('the columns tell which variant won and why, now and in the past', async ({
   await button(page, 'Kill process').click();
   await b.getByRole('button', { name: /web-.*, Running on worker-1/ }).hover();
   await expect(page.getByRole('region', { name: /^preview/ })).toHaveText(/^Kill process: (?!not possible)/);
+  await page.keyboard.press('Escape');
+
+  const cluster = {
+    page,
+    terminal: page.locator('.xterm-rows'),
+    target: (id: string) => a.locator(`button[data-target="${id}"]`),
+  };
+  await dropFault(cluster, 'pause', b.getByRole('button', { name: /web-.*, Running on worker-1/ }));
+  await expect(b.locator('[data-faulty]')).toHaveCount(1);
+  await button(page, 'Pause').click();
+  await dropFault(cluster, 'power-off', cluster.target('machine:worker-1'), { x: 0.1, y: 0.9 });
+  await expect(page.locator('[data-target="machine:worker-1"][data-off]')).toHaveCount(2);
 });
 
 for (const view of ['machines', 'apps', 'calls'])

@@ -1,77 +1,39 @@
+// The layout and the accessibility of a mystery and of What if…, which share one example.
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Page } from '@playwright/test';
-import { choose, closeAllPages, faultChips, SMALL } from './cluster-page.ts';
-import { passTime, pauseRun } from './session.ts';
+import { expect, test } from '@playwright/test';
+import { boxOf, dropFault, faultChips, SMALL } from './cluster-page.ts';
+import { passTime, passTimeUntil } from './session.ts';
 
-test.afterAll(closeAllPages);
-
-const panelOf = (page: Page) => page.getByRole('region', { name: 'mystery' });
-const buttonOf = (page: Page, name: string) => panelOf(page).getByRole('button', { name, exact: true });
-
-/** Mystery 7 of the checkout example cuts off the payments Service. The panel lists all answers, so it doesn't count. */
-async function giveaways(page: Page): Promise<string[]> {
-  const markup = await page.evaluate(() => {
-    const copy = document.body.cloneNode(true);
-    if (!(copy instanceof Element)) return '';
-    for (const part of copy.querySelectorAll('[aria-label="mystery"], [data-fault]')) part.remove();
-    return copy.innerHTML;
-  });
-  return (
-    markup.match(/.{0,40}(is cut off|partition (svc|Service)|data-fault(-mark|-chip|y)|gives up on).{0,40}/g) ?? []
-  );
-}
-
-test('a link hides its fault until the student answers, and so does the link that it offers', async ({ page }) => {
-  await page.goto(`./${SMALL}&example=checkout&mystery=7`);
-  await expect(panelOf(page).getByRole('heading')).toHaveText('Mystery 7.');
+test('a mystery leaves the map its room and spares no workload, and it and What if… are accessible', async ({
+  page,
+}) => {
+  const panel = page.getByRole('region', { name: 'mystery' });
+  const target = (id: string) => page.locator(`[data-target="${id}"]`);
+  await page.goto(`./${SMALL}&example=checkout&mystery=5`);
+  await expect(panel.getByRole('heading')).toHaveText('Mystery 5.');
   await passTime(page, 10);
-  await expect(page.getByRole('region', { name: 'story' })).toContainText('Something is wrong. Find the cause.');
-  expect(await giveaways(page)).toEqual([]);
-  expect((await page.getByRole('main').boundingBox())?.height).toBeGreaterThanOrEqual(432);
+  expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(432);
   expect((await new AxeBuilder({ page }).include('[aria-label=mystery]').analyze()).violations).toEqual([]);
 
-  await panelOf(page).getByLabel('Fault').selectOption('Cut network');
-  await panelOf(page).getByLabel('Target').selectOption('Service redis');
-  await buttonOf(page, 'Answer').press('Enter');
-  const verdict = panelOf(page).getByRole('heading');
-  await expect(verdict).toHaveText(/^Right fault, but not on Service redis\. .* Cut network on Service payments\.$/);
-  await expect(verdict).toBeFocused();
-  await expect(panelOf(page).getByRole('list')).toContainText('checkout failed: payments:80: timed out');
-  await expect.poll(() => giveaways(page)).not.toEqual([]);
-
-  await buttonOf(page, 'Another mystery').click();
-  await expect(verdict).toHaveText('Mystery 8.');
-  await pauseRun(page);
-  await buttonOf(page, 'Give up').click();
-  const solution = await verdict.innerText();
-  await buttonOf(page, 'Heal').click();
-  await buttonOf(page, 'Copy link').click();
-  await page.goto(await panelOf(page).getByLabel('link to this mystery').inputValue());
-  await page.getByRole('button', { name: 'Go to the moment' }).click();
-  await expect(verdict).toHaveText('Mystery 8.');
-  await expect(faultChips(page)).toHaveCount(0);
-  await buttonOf(page, 'Give up').click();
-  await expect(verdict).toHaveText(solution);
-});
-
-test('Pause process treats the paused workload like any other', async ({ page }) => {
-  await page.goto(`./${SMALL}&example=checkout&mystery=5`);
-  await expect(panelOf(page).getByRole('heading')).toHaveText('Mystery 5.');
-  await passTime(page, 2);
+  // Pause process treats the paused workload like any other.
   const workloads = page.locator('button[data-target^="object:/registry/deployments/default/"]');
   await workloads.and(page.locator('[data-target$="/shop"]')).focus();
   await page.keyboard.press('p');
   await expect(page.getByRole('region', { name: 'preview' }).getByRole('paragraph')).toHaveText('shop will be paused.');
   await expect(workloads.and(page.locator('[data-accepts=pause]'))).toHaveCount(3);
   await page.keyboard.press('Escape');
-  await buttonOf(page, 'Give up').click();
-  await expect(panelOf(page).getByRole('heading')).toContainText('Pause process on Deployment shop');
-});
+  await panel.getByRole('button', { name: 'Give up' }).click();
+  await expect(panel.getByRole('heading')).toContainText('Pause process on Deployment shop');
 
-test('a bad link and a cluster without traffic each get a message', async ({ page }) => {
-  await page.goto('./#example=checkout&mystery=seven');
-  await expect(page.getByRole('alert')).toContainText('mystery must be a whole number: got seven');
-  await page.goto(`./${SMALL}`);
-  await choose(page, 'Break something secretly', 'More faults');
-  await expect(page.getByRole('alert')).toContainText('A mystery needs traffic');
+  // In the Calls view, a Service is a target too.
+  await panel.getByRole('button', { name: 'Heal', exact: true }).click();
+  await expect(faultChips(page)).toHaveCount(0);
+  const payments = target('object:/registry/services/specs/default/payments');
+  await dropFault({ page, target, terminal: page.locator('.xterm-rows') }, 'partition', payments, { x: 0.5, y: 0.5 });
+  await passTimeUntil(page.getByRole('button', { name: 'Heal: Service payments is cut off' }));
+
+  await workloads.and(page.locator('[data-target$="/shop"]')).click();
+  await page.getByRole('button', { name: 'What if…', exact: true }).click();
+  await page.getByLabel('preStop hook').selectOption('a preStop sleep of 15 s');
+  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
 });

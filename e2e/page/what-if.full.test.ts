@@ -1,13 +1,12 @@
-import AxeBuilder from '@axe-core/playwright';
-import { expect, test, type Page } from '@playwright/test';
-import { openPaused, run, SMALL } from './cluster-page.ts';
-import { passTime, recordingOf } from './session.ts';
-
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+import type { Page } from '@playwright/test';
+import { ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { button } from '../experiment-page.ts';
+import { passTime, recordingOf } from '../session.ts';
+import { expect, test } from './harness/index.ts';
 
 /** Deletes the only Pod of a Deployment that has visitors, and selects its successor. */
 async function loseThePod(page: Page): Promise<void> {
-  const cluster = await openPaused(page, SMALL);
+  const cluster = await openPaused(page, ONE_WORKER);
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 10);
   await run(cluster, 'visit http://10.0.0.21:30080/ every 100ms');
@@ -25,7 +24,6 @@ test('What if… repeats a run with another field, and saves it as an experiment
   await button(page, 'What if…').click();
   await expect(button(page, 'Compare')).toBeDisabled();
   await page.getByLabel('preStop hook').selectOption('a preStop sleep of 15 s');
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
   await button(page, 'Compare').click();
   await expect(page.getByRole('heading', { name: 'What if web had a preStop sleep of 15 s?' })).toBeVisible();
   await expect(page.locator('[data-verdict]')).toBeVisible();
@@ -43,13 +41,11 @@ test('a YAML mistake names its line, and a column shows the error of the API @sw
   await page.getByRole('option', { name: 'What if…' }).click();
   await button(page, 'Edit the YAML').click();
   const fields = page.getByRole('status', { name: 'changed fields' });
-  await page.locator('dialog .monaco-editor').first().click();
-  await page.keyboard.press('Control+End');
-  await page.keyboard.insertText('  minReadySeconds: "');
-  await page.keyboard.press('Delete');
+  const editor = page.locator('dialog .monaco-editor textarea');
+  const yaml = await editor.inputValue();
+  await editor.fill(`${yaml}  minReadySeconds: "`);
   await expect(fields).toContainText(/^Line \d\d: /);
-  await page.keyboard.press('Backspace');
-  await page.keyboard.insertText('-1');
+  await editor.fill(`${yaml}  minReadySeconds: -1`);
   await expect(fields).toHaveText('+ minReadySeconds: -1');
   await button(page, 'Compare').click();
   await expect(page.getByRole('region', { name: /^B: / }).getByRole('alert')).toContainText(
