@@ -90,13 +90,8 @@ function createCluster(): { sim: Sim; ask: typeof ask } {
     ],
   });
   let tags = 0;
-  async function ask(
-    method: string,
-    path: string,
-    body?: object,
-    address = ENDPOINT,
-    type = 'application/json',
-  ): Promise<{ status: number; body: Parsed }> {
+  /** Sends a request. Only one caller may advance the simulation at a time, so the returned function waits for the response. */
+  function send(method: string, path: string, body?: object, address = ENDPOINT, type = 'application/json') {
     const tag = `t${tags++}`;
     sim.input(
       'laptop/client',
@@ -107,13 +102,16 @@ function createCluster(): { sim: Sim; ask: typeof ask } {
         .output('laptop/client')
         .split('\n')
         .filter((line) => line.startsWith(`${tag} `));
-    await sim.runUntilTrue(() => lines().length > 0, 80 * SECOND);
-    const [line = ''] = lines();
-    const [, status = '0', ...rest] = line.split(' ');
-    const text = rest.join(' ');
-    return { status: Number(status), body: text.startsWith('{') ? JSON.parse(text) : text };
+    return async (): Promise<{ status: number; body: Parsed }> => {
+      await sim.runUntilTrue(() => lines().length > 0, 80 * SECOND);
+      const [line = ''] = lines();
+      const [, status = '0', ...rest] = line.split(' ');
+      const text = rest.join(' ');
+      return { status: Number(status), body: text.startsWith('{') ? JSON.parse(text) : text };
+    };
   }
-  return { sim, ask };
+  const ask = (...request: Parameters<typeof send>) => send(...request)();
+  return { sim, send, ask };
 }
 
 const configMaps = '/api/v1/namespaces/default/configmaps';
@@ -149,12 +147,14 @@ describe('three API servers with three etcd members behind a load balancer', () 
   });
 
   it('accept exactly one of two writes with the same resourceVersion', async () => {
-    const { ask, sim } = await started();
+    const { ask, send, sim } = await started();
     const { body: made } = await ask('POST', configMaps, configMap('race'));
-    const write = (ip: string, n: string): Promise<{ status: number }> =>
-      ask('PUT', `${configMaps}/race`, { ...made, data: { n } }, `${ip}:6443`);
-    const outcomes = await Promise.all([write('10.0.0.11', '1'), write('10.0.0.12', '2'), write('10.0.0.13', '3')]);
-    expect(outcomes.map(({ status }) => status).sort()).toEqual([200, 409, 409]);
+    const writes = MEMBERS.map(({ ip }) =>
+      send('PUT', `${configMaps}/race`, { ...made, data: { n: ip } }, `${ip}:6443`),
+    );
+    const statuses = [];
+    for (const response of writes) statuses.push((await response()).status);
+    expect(statuses.sort()).toEqual([200, 409, 409]);
     await sim.runFor(SECOND);
   });
 
