@@ -22,6 +22,7 @@ export default defineConfig({
   use: {
     baseURL: process.env['PAGE'] ?? `http://127.0.0.1:${port}`,
     viewport: { width: 1280, height: 720 },
+    actionTimeout: 120_000,
     screenshot: 'only-on-failure',
     // Every test pays for the recording, so it has the actions and the console only. `--trace on` adds the DOM and the network.
     trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },

@@ -96,14 +96,21 @@ export async function pasteLine(page: Page, line: string): Promise<void> {
 export async function run({ page }: ClusterPage, command: string): Promise<void> {
   await pasteLine(page, command);
   const prompt = page.locator('[aria-busy="false"]:has(> .xterm:visible)');
+  let hasStepped = false;
+  const stepIfPaused = async (): Promise<void> => {
+    const isPaused = await page.evaluate(async () => (await window.kubarium.session()?.status())?.running === false);
+    if (isPaused) await passTime(page, 0.2);
+    hasStepped ||= isPaused;
+  };
   // A paused run counts as running while it executes an input, so one look at its status isn't enough.
   const hasEnded = async (): Promise<boolean> => {
     if (await prompt.first().isVisible()) return true;
-    const isPaused = await page.evaluate(async () => (await window.kubarium.session()?.status())?.running === false);
-    if (isPaused) await passTime(page, 0.2);
+    await stepIfPaused();
     return false;
   };
   await expect.poll(hasEnded, { message: `${command} ends`, intervals: [50] }).toBe(true);
+  // A quick command prints its prompt before its files reach the disk.
+  if (!hasStepped) await stepIfPaused();
 }
 
 /** Drags a fault from the toolbar or its menu onto something on the map. */
