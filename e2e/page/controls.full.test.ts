@@ -1,6 +1,5 @@
 // Keys, suggestions and words of the page.
 import type { Page } from '@playwright/test';
-import { GatewayNames } from '../../src/api/protocols/page-gateway.ts';
 import { choose, faultChips, ONE_WORKER, openCluster, run, RUNNING_PODS, setSpeed, SMALL } from '../cluster-page.ts';
 import { pauseRun, recordingOf, statusOf } from '../session.ts';
 import { expect, test } from './harness/index.ts';
@@ -103,9 +102,7 @@ function wordsOf(page: Page): Promise<string> {
   });
 }
 
-test('the page calls the host of outside clients "your kubectl" everywhere @sweep', async ({ context, page }) => {
-  // Outside clients need a page that was served with a gateway.
-  context.profile.serve = (html) => html.replace('<head>', `<head><meta name="${GatewayNames.meta}" content="digest">`);
+test('the page calls the host of outside clients "your kubectl" everywhere @sweep', async ({ page }) => {
   const cluster = await openCluster(page, ONE_WORKER);
   const check = async () => expect((await wordsOf(page)).match(/.*\bdoor\b.*/gi)).toBeNull();
   await run(cluster, 'fault power-off nothing');

@@ -1,17 +1,10 @@
 // Lessons that a teacher writes, and lessons that come from a stranger.
-import { digestOfToken, GatewayNames } from '../../src/api/protocols/page-gateway.ts';
 import { BARE, choose, dropFile } from '../cluster-page.ts';
 import { openTeacherTool } from '../course-page.ts';
 import { lessonFixture, LessonPage, openInEditor } from '../lesson-page.ts';
 import { recordingOf } from '../session.ts';
 import { downloadedText } from './actions.ts';
 import { expect, test } from './harness/index.ts';
-
-// Only a page whose server offers a gateway gives its runs a secret, which no lesson may get.
-test.beforeEach(({ context }) => {
-  const offer = `<meta name="${GatewayNames.meta}" content="${digestOfToken('a-token')}" />`;
-  context.profile.serve = (html) => html.replace('<head>', `$&${offer}`);
-});
 
 test('a teacher starts a lesson from a run, whose commands an exercise hides', async ({ page }) => {
   const lesson = new LessonPage(page);

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { GatewayNames } from '../../src/api/protocols/page-gateway.ts';
 import { BARE, expectSpeed, ONE_WORKER, openCluster, run } from '../cluster-page.ts';
 import { LessonPage } from '../lesson-page.ts';
 import {
@@ -38,12 +37,7 @@ async function shareEarlierMoment(page: Page): Promise<string> {
   return moment;
 }
 
-test("a link carries the title, the moment and the view, and an iframe leaves out the run's keys", async ({
-  page,
-  context,
-}) => {
-  // Only a run that real clients could reach has secret keys.
-  context.profile.serve = (html) => html.replace('<head>', `<head><meta name="${GatewayNames.meta}" content="digest">`);
+test("a link carries the title, the moment and the view, and an iframe leaves out the run's keys", async ({ page }) => {
   const moment = await shareEarlierMoment(page);
   await button(page, 'Copy a link').click();
   const link = await page.getByLabel('link to this run').inputValue();

@@ -172,3 +172,16 @@ define(HTMLAnchorElement.prototype, {
     return view.dispatchEvent(new happy.CustomEvent('download', { detail }));
   },
 });
+
+const SHARED_PROTOTYPES = [happy.EventTarget, happy.Node, Element, HTMLElement, happy.Document].map(
+  ({ prototype }) => [prototype, Object.getOwnPropertyDescriptors(prototype)] as const,
+);
+
+/** A page and its libraries wrap methods of these prototypes. All windows share them, so the wrappers would pile up and keep old pages in memory. */
+export function restorePrototypes(): void {
+  for (const [prototype, original] of SHARED_PROTOTYPES) {
+    for (const key of Reflect.ownKeys(prototype))
+      if (!Object.hasOwn(original, key)) Reflect.deleteProperty(prototype, key);
+    Object.defineProperties(prototype, original);
+  }
+}

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test as base, expect as expectValue } from 'vitest';
 import { clock, resetClock } from './clock.ts';
+import { restorePrototypes } from './dom.ts';
 import { Browser, type Context, type Page } from './page.ts';
 
 export { expect } from './expect.ts';
@@ -24,9 +25,10 @@ export const test = base.extend<Fixtures>({
       clock.current ? clock.current.reportError(reason) : void browser.errors.push(reason);
     process.on('unhandledRejection', reportRejection);
     await use(browser);
-    if (task.result?.state === 'fail') describeFailure(browser);
+    if (task.result?.state === 'fail' || browser.errors.length > 0) describeFailure(browser);
     for (const context of browser.contexts) await context.close();
     resetClock();
+    restorePrototypes();
     process.off('unhandledRejection', reportRejection);
     rmSync(browser.folder, { recursive: true });
     expectValue(browser.errors, `uncaught errors in "${task.name}"`).toEqual([]);

@@ -218,7 +218,7 @@ export class Locator extends Finder {
   }
 
   selectOption(option: string | { readonly label: string } | { readonly index: number }): Promise<void> {
-    const wanted = typeof option === 'string' ? option : 'label' in option ? option.label : option.index;
+    const wanted = typeof option === 'string' ? option : Object.values(option)[0];
     return this.#act(({ driver }, element) => driver.select(element as HTMLSelectElement, wanted));
   }
 

@@ -8,11 +8,11 @@ import { Address, type NavigationType } from './address.ts';
 import { clock } from './clock.ts';
 import { Finder } from './locator.ts';
 import { Profile, type ProfileOptions, type Route } from './profile.ts';
-import { renderApp, type RenderedApp } from './render-app.ts';
+import { FRAME_MS, renderApp, type RenderedApp } from './render-app.ts';
 
 const BASE_URL = 'http://127.0.0.1:4398/';
-/** The time between two actions of the user. */
-const ACTION_MS = 20;
+/** The time between two actions of the user. As in a browser, the page gets a frame in between. */
+const ACTION_MS = FRAME_MS + 2;
 
 // eslint-disable-next-line @typescript-eslint/no-unsafe-function-type -- Only its source is used.
 const callOf = (script: Function | string, argument: unknown): string =>

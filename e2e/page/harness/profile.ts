@@ -1,6 +1,7 @@
 // What the tabs of one browser profile share: storage, the clipboard and the network.
 import { IDBFactory } from 'fake-indexeddb';
 import { Storage } from 'happy-dom';
+import { GatewayNames } from '../../../src/api/protocols/page-gateway.ts';
 import { createRandom } from '../../../src/sim/random.ts';
 import { clock, type Realm } from './clock.ts';
 import type { Port } from './ports.ts';
@@ -25,8 +26,9 @@ export class Profile {
   clipboard = '';
   /** The page that a server sends for an address without a file name. */
   frontPage = (_url: URL): string => 'index';
-  /** Changes the HTML of a page, as its server would. */
-  serve = (html: string, _url: URL): string => html;
+  /** Changes the HTML of a page, as its server would. Like `npm start`, it offers a gateway, whose token the page doesn't have. */
+  serve = (html: string, _url: URL): string =>
+    html.replace('<head>', `$&<meta name="${GatewayNames.meta}" content="digest">`);
   openSocket = (url: string, _protocols: string[], _realm: Realm | undefined): unknown => {
     throw new Error(`Nothing listens on ${url}.`);
   };

@@ -35,7 +35,7 @@ export interface RenderedApp extends PageRealm {
 }
 
 /** Browsers draw more often, but nothing is painted here. */
-const FRAME_MS = 50;
+export const FRAME_MS = 40;
 const SCRIPT = /<script.*?<\/script>/gs;
 
 class PerformanceNavigationTiming {
@@ -154,6 +154,7 @@ function globalsOf(tab: Surroundings, realm: PageRealm, window: RenderedApp['win
     ...{ Blob, File, URL, URLSearchParams, AbortController, DOMException, Response, structuredClone },
     ...Object.fromEntries(Object.entries(indexedDb).filter(([name]) => name.startsWith('IDB'))),
     ...timers,
+    queueMicrotask: (run: () => void) => void Promise.resolve().then(() => realm.isAlive && run()),
     window,
     self: window,
     globalThis: window,
