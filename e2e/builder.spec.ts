@@ -3,10 +3,12 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
 import { buildByHand, builderOn } from './builder-page.ts';
-import { choose, smallTargets } from './cluster-page.ts';
+import { choose, closeAllPages, smallTargets } from './cluster-page.ts';
 import { openInFirefox } from './firefox.ts';
 import { passTimeUntil, pauseRun, statusOf } from './session.ts';
 import { openWebKit } from './webkit.ts';
+
+test.afterAll(closeAllPages);
 
 test('parts are added by mouse and keyboard, and the tray marks those that fail or crash', async ({ page }) => {
   const { lesson, part, target, open, installed } = builderOn(page);

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { seal } from '../src/lib/sealed-text.ts';
-import { ONE_WORKER, openPaused, run } from './cluster-page.ts';
+import { closeAllPages, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
 import { passTime } from './session.ts';
 
@@ -20,6 +20,7 @@ test.beforeAll(async () => {
   const address = deck.address();
   deckUrl = `http://localhost:${typeof address === 'object' ? address?.port : ''}/`;
 });
+test.afterAll(closeAllPages);
 test.afterAll(() => void deck.close().closeAllConnections());
 
 /** Chromium refuses all storage to a frame of another site. A deck on 127.0.0.1 is only another origin. */

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { clusterOf } from './class-page.ts';
-import { BARE, booted, choose, dropFault, ONE_WORKER, pasteLine, run } from './cluster-page.ts';
+import { BARE, booted, choose, closeAllPages, dropFault, ONE_WORKER, pasteLine, run } from './cluster-page.ts';
 import { openTeacherTool } from './course-page.ts';
 import { press } from './exam-page.ts';
 import { RAN, runJavaScript } from './javascript-run.ts';
@@ -11,6 +11,7 @@ import { passTime, passTimeUntil, pauseRun, recordingOf, statusOf } from './sess
 import { fileUrl, LESSON, look, save, watchProblems } from './single-file.ts';
 
 test.use({ offline: true });
+test.afterAll(closeAllPages);
 
 async function runWorkers(page: Page): Promise<void> {
   const problems = watchProblems(page);

@@ -62,6 +62,6 @@ it('no test hides behind an environment variable that no tier sets', () => {
 it('a spec that opens its own pages closes them', () => {
   const specs = inTiers.filter(({ path }) => path.endsWith('.spec.ts'));
   const opening = specs.filter(({ text }) => /browser\.new(?:Page|Context)\(/.test(text));
-  const leaking = opening.filter(({ text }) => !text.includes('test.afterAll(closeAllPages)'));
+  const leaking = opening.filter(({ text }) => !/test\.after(?:All|Each)\(closeAllPages\)/.test(text));
   expect(leaking.map(({ path }) => path)).toEqual([]);
 });
