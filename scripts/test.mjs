@@ -111,8 +111,9 @@ const groups = [
     ['sizes', async () => (await findBrowsers()) && node(PLAYWRIGHT, 'test', 'e2e/opening.spec.ts')()],
     ['late modules', node(join('scripts', 'test', 'late-modules.mjs'))],
   ],
+  // Chromium's many threads would starve these tests until they time out, so the browser tests come after them.
+  [['unit', unit]],
   [
-    ['unit', unit],
     ['seeds', seeds],
     ['browser', async () => (await hasBrowsers) && playwright()],
   ],

@@ -1,4 +1,4 @@
-// Vitest and Playwright run at the same time, so their reporters leave their results here, and `npm test` prints them at the end of the log.
+// The reporters of Vitest and Playwright leave their results here, so that `npm test` can end its log with one summary of both.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
