@@ -5,7 +5,7 @@ import { LessonPage } from '../lesson-page.ts';
 import { autosavesOf, passTime, statusOf } from '../session.ts';
 import { applyStuckPod } from '../why-page.ts';
 import { downloadedText } from './actions.ts';
-import { expect, test } from './harness/index.ts';
+import { expect, slowDown, test } from './harness/index.ts';
 import { controlReplays, openShortRun } from './replays.ts';
 
 const CORDON = 'kubectl cordon worker-1';
@@ -38,8 +38,11 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
     new MutationObserver(() => texts.push(element.textContent)).observe(element, changes);
     Object.assign(window, { texts });
   });
+  // The worker reports its progress only ten times a second.
+  slowDown(20);
   await card.getByRole('button', { name: 'Start again' }).click();
   await expect(card.locator('[data-verdict]')).toHaveText('Of your 4 actions, this one was needed. ✓ proved');
+  slowDown(1 / 20);
   expect(await page.evaluate(() => Reflect.get(window, 'texts').join('\n'))).toMatch(
     /Run \dwithout kubectl [^\n]*\d:\d\d of \d:\d\d/,
   );

@@ -15,8 +15,6 @@ interface Task {
   readonly run: () => void;
 }
 
-/** Every task takes this many milliseconds, so that timers still fire while a worker is busy. */
-const TASK_MS = 0.1;
 /** How long a test waits for something, on this clock. */
 const TIMEOUT_MS = 60_000;
 const MIN_RETRY_MS = 10;
@@ -31,6 +29,8 @@ export class Clock {
   epoch = Date.UTC(2027, 2, 1, 9);
   /** While this is set, the date stands still and timers keep firing. */
   fixedDate: number | undefined;
+  /** Every task takes this many milliseconds, so that timers still fire while a worker is busy. */
+  taskMs = 0.1;
   /** The owner of the running task and of the microtasks that follow it. */
   current: Realm | undefined;
   readonly #tasks = new Heap<Task>((a, b) => a.at - b.at || a.id - b.id);
@@ -116,7 +116,7 @@ export class Clock {
     if (task === undefined || (task.at > this.now && process.getActiveResourcesInfo().includes('Immediate'))) return;
     this.#tasks.pop();
     this.#pending.delete(task.id);
-    this.now = Math.max(this.now, task.at) + TASK_MS;
+    this.now = Math.max(this.now, task.at) + this.taskMs;
     this.current = task.realm;
     try {
       task.run();

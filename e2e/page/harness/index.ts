@@ -47,3 +47,6 @@ function describeFailure({ contexts, errors }: Browser): void {
 
 /** Lets the user's time pass, in which the page's timers fire and a running cluster advances. `passTime` moves only the cluster. */
 export const idle = (seconds: number): Promise<void> => clock.pass(seconds * 1_000);
+
+/** Makes all work take longer on the test's clock, as on a slow computer. */
+export const slowDown = (factor: number): void => void (clock.taskMs *= factor);
