@@ -53,7 +53,7 @@ interface Order {
 const MEMBERS = [1, 2, 3].map((n) => ({ name: `cp-${n}`, ip: `10.0.0.${10 + n}` }));
 const ENDPOINT = '10.0.0.10:6443';
 
-function createCluster(): { sim: Sim; ask: typeof ask } {
+function createCluster(): { sim: Sim; send: typeof send; ask: typeof ask } {
   const peers = MEMBERS.map(({ name, ip }) => `${name}=https://${ip}:2380`).join(',');
   const sim = createSim({
     programs: { etcd, 'kube-apiserver': kubeApiserver, 'load-balancer': loadBalancer, client },
