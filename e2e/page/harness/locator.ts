@@ -217,9 +217,10 @@ export class Locator extends Finder {
     return this.#setChecked(false);
   }
 
-  selectOption(option: string | { readonly label: string } | { readonly index: number }): Promise<void> {
+  async selectOption(option: string | { readonly label: string } | { readonly index: number }): Promise<void> {
     const wanted = typeof option === 'string' ? option : Object.values(option)[0];
-    return this.#act(({ driver }, element) => driver.select(element as HTMLSelectElement, wanted));
+    await clock.retry(() => this.#page.app.driver.optionOf(this.#required() as HTMLSelectElement, wanted));
+    await this.#act(({ driver }, element) => driver.select(element as HTMLSelectElement, wanted));
   }
 
   setInputFiles(uploads: Upload | readonly Upload[]): Promise<void> {

@@ -68,13 +68,16 @@ export function insertText(data: string): void {
   setValue(field, value.slice(0, selectionStart) + data + value.slice(selectionEnd), { data, inputType: 'insertText' });
 }
 
-export function select(list: HTMLSelectElement, wanted: string | number): void {
+export function optionOf(list: HTMLSelectElement, wanted: string | number): HTMLOptionElement {
   const option = [...list.options].find(({ value, textContent }, index) =>
     [value, textContent, index].includes(wanted),
   );
   if (option === undefined) throw new Error(`The list has no option ${wanted}.`);
-  setValue(list, option.value);
+  return option;
 }
+
+export const select = (list: HTMLSelectElement, wanted: string | number): void =>
+  setValue(list, optionOf(list, wanted).value);
 
 export function upload(input: Element, files: File[]): void {
   Object.assign(input, { files });
