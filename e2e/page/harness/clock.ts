@@ -159,9 +159,14 @@ export function timersOf(owner: () => Realm | undefined) {
     },
     clearTimeout: clear,
     clearInterval: clear,
-    Date: new Proxy(Date, {
-      construct: (real, args) => Reflect.construct(real, args.length === 0 ? [date()] : args),
-      get: (real, name) => (name === 'now' ? date : Reflect.get(real, name)),
-    }),
+    Date: dateClassOf(date),
   };
+}
+
+/** A separate function, so that code which replaces `Date.now` can't change the date for Node and the tests that follow. */
+function dateClassOf(now: () => number): object {
+  function TestDate(...args: unknown[]): Date {
+    return Reflect.construct(Date, args.length === 0 ? [now()] : args);
+  }
+  return Object.assign(TestDate, { prototype: Date.prototype, now, parse: Date.parse, UTC: Date.UTC });
 }
