@@ -200,7 +200,7 @@ export class Page extends Finder {
     return [...this.app.workers];
   }
 
-  /** The events are `dialog`, `download` and `pageerror`. */
+  /** The events are `dialog`, `download`, `pageerror` and `request`, which only `fetch` causes. */
   on(name: string, listener: (value: never) => void): void {
     this.#events.on(name, listener as () => void);
   }
@@ -244,6 +244,7 @@ export class Page extends Finder {
           tab.#address.open(url);
           clock.after(undefined, ACTION_MS, () => context.emit('page', tab));
         },
+        reportRequest: (url) => this.#events.emit('request', { url: () => url.href }),
         reportError: (error) => {
           context.browser.errors.push(error);
           this.#events.emit('pageerror', error);

@@ -23,6 +23,7 @@ export interface Surroundings {
   confirm(message: string): boolean;
   download(name: string, content: Pick<Blob, 'arrayBuffer'>): void;
   openTab(url: URL): void;
+  reportRequest(url: URL): void;
   reportError(error: unknown): void;
 }
 
@@ -187,7 +188,11 @@ function globalsOf(tab: Surroundings, realm: PageRealm, window: RenderedApp['win
     reportError: realm.reportError,
     localStorage: profile.localStorageOf(address.url.origin),
     sessionStorage: tab.sessionStorage,
-    fetch: (url: string | URL, init?: RequestInit) => profile.fetch(new URL(url, address.url), init, realm),
+    fetch(target: string | URL, init?: RequestInit) {
+      const url = new URL(target, address.url);
+      tab.reportRequest(url);
+      return profile.fetch(url, init, realm);
+    },
     WebSocket: Object.assign(
       function (url: string, protocols: string[]) {
         return profile.openSocket(url, protocols, realm);
