@@ -46,10 +46,10 @@ export function passTime(page: Page, seconds: number): Promise<void> {
   }, seconds * 1_000_000);
 }
 
-/** Advances a paused run to the next whole minute of virtual time. */
-export async function passRestOfMinute(page: Page): Promise<void> {
-  const minute = 60_000_000;
-  const end = Math.ceil((await statusOf(page)).now / minute) * minute;
+/** Advances a paused run to the next time that is so many seconds past a whole minute. */
+export async function passTimeToSecond(page: Page, second: number): Promise<void> {
+  const [minute, offset] = [60_000_000, second * 1_000_000];
+  const end = Math.ceil(((await statusOf(page)).now - offset) / minute) * minute + offset;
   await page.evaluate((at) => window.kubarium.session()?.runUntil(at), end);
 }
 
