@@ -66,7 +66,7 @@ test.describe('on a laptop with a touch screen', () => {
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
       await page.setViewportSize({ width, height });
       await expect(page.locator('html')).toHaveAttribute('data-theme', colorScheme);
-      await expectAccessible(page, 'main', '[aria-label=example]');
+      await expectAccessible(page, 'main, [aria-label=example]');
       if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/apps-${colorScheme}.png` });
     }
   });

@@ -1,7 +1,7 @@
 // Dragging and the accessibility of branches. page/undo.test.ts and page/branches.full.test.ts cover the rest.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
 import { instant } from '../src/observe/selectors/time-text.ts';
+import { expectAccessible } from './axe-check.ts';
 import {
   allMeasures,
   branchCard,
@@ -16,9 +16,6 @@ import {
 import { BARE, boxOf, dropFault, openPaused } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
 import { passTime, recordingOf } from './session.ts';
-
-const passesAxe = async (page: Page, part: string) =>
-  expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
 
 test('"Without it?" runs the same inputs without a fault and its heal, and compares', async ({ page }) => {
   const cluster = await openVisitedCluster(page);
@@ -42,7 +39,7 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await page.mouse.up();
   await button(page, 'Back to now').click();
   await flag.click();
-  await passesAxe(page, '[aria-label=timeline]');
+  await expectAccessible(page, '[aria-label=timeline]');
 
   await button(page.getByRole('group', { name: 'power-off worker-2' }), 'Without it?').click();
   const column = page.getByRole('region', { name: 'B: Without it' });
@@ -55,7 +52,7 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   const noticed = Math.round(Number(minutes) * 60_000 + Number(seconds) * 1_000);
   expect(noticed).toBeGreaterThanOrEqual(Math.floor(off / 1_000));
   expect(noticed).toBeLessThan(healed / 1_000);
-  await passesAxe(page, 'dialog');
+  await expectAccessible(page, 'dialog');
   await page.keyboard.press('Escape');
   expect(await branchIds(page)).toBe('A');
 
@@ -83,5 +80,5 @@ test('a fault dropped in the past starts a branch, and the full list is accessib
   await dropInThePast();
   await expect(page.getByRole('dialog')).toContainText('A run can have at most 6 branches.');
   await branchRow(page, 'B').getByRole('textbox').fill('my <b>calm</b> day');
-  await passesAxe(page, 'dialog');
+  await expectAccessible(page, 'dialog');
 });

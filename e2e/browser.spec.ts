@@ -1,18 +1,9 @@
 // The laptop's browser: its frame, its layout and its keyboard. e2e/page/browser*.test.ts have the rest.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { addressOf, buttonOf, cellsOf, headingOf, inspectorOf, paneOf, resultOf, visit } from './browser-pane.ts';
 import { boxOf, ONE_WORKER, openPaused, run, smallTargets } from './cluster-page.ts';
 import { passTime, passTimeUntil, pauseRun, recordingOf } from './session.ts';
-
-async function expectAccessible(page: Page): Promise<void> {
-  // The page in the frame belongs to the application.
-  const { violations } = await new AxeBuilder({ page })
-    .include('[aria-label="browser"]')
-    .options({ iframes: false })
-    .analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-}
 
 const SITE = 'http://10.0.0.11:30080';
 const FILES = {
@@ -35,7 +26,7 @@ test('the pane shows pages in a frame, and is accessible with a keyboard and on 
     await page.getByRole('button', { name: 'Browser' }).click();
     const offer = paneOf(page).getByRole('button', { name: /web :\d+ on worker-1/ });
     await expect(offer).toBeVisible();
-    await expectAccessible(page);
+    await expectAccessible(page, '[aria-label="browser"]');
     await offer.click();
     await expect(paneOf(page).getByText('The clock is paused.')).toBeVisible();
     await passTimeUntil(headingOf(page, 'Welcome to nginx!'));
@@ -78,11 +69,11 @@ test('the pane shows pages in a frame, and is accessible with a keyboard and on 
 
   await test.step('its own pages are accessible', async () => {
     await visit(page, 'localhost:2', 'ERR_CONNECTION_REFUSED');
-    await expectAccessible(page);
+    await expectAccessible(page, '[aria-label="browser"]');
     await visit(page, 'https://10.0.0.11:6443', 'Your connection is not private');
-    await expectAccessible(page);
+    await expectAccessible(page, '[aria-label="browser"]');
     await visit(page, `${SITE}/staff`, 'Username');
-    await expectAccessible(page);
+    await expectAccessible(page, '[aria-label="browser"]');
     await paneOf(page).getByLabel('Username').fill('ada');
     await paneOf(page).getByLabel('Password').fill('secret');
     await page.keyboard.press('Enter');

@@ -1,7 +1,7 @@
 // The builder by mouse, keyboard and touch, and its run in other browsers.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
+import { expectAccessible } from './axe-check.ts';
 import { buildByHand, builderOn } from './builder-page.ts';
 import { choose, closeAllPages, smallTargets } from './cluster-page.ts';
 import { openInFirefox } from './firefox.ts';
@@ -91,8 +91,7 @@ test.describe('on a phone @sweep', () => {
     await target('component:cp-1/etcd').tap();
     await installed('etcd');
     expect(await smallTargets(page, 32)).toEqual([]);
-    const { violations } = await new AxeBuilder({ page }).include('[aria-label="toolbar"]').analyze();
-    expect(violations).toEqual([]);
+    await expectAccessible(page, '[aria-label="toolbar"]');
 
     await choose(page, 'New cluster');
     await expect(page.getByLabel('Bare machines')).toBeChecked();

@@ -1,11 +1,11 @@
 // What Monaco completes, explains and marks in an image description, a Helm template and a custom resource.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { packChart } from '../src/cli/helm/chart/archive.ts';
 import { textToBytes } from '../src/lib/byte-text.ts';
 import { custom, DEFINE, ODD_POD, OPERATE } from '../src/ui/selectors/custom-kinds.testing.ts';
+import { expectAccessible } from './axe-check.ts';
 import { BARE, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
 import { passTime, passTimeUntil, recordingOf } from './session.ts';
@@ -146,8 +146,7 @@ test('a custom kind is accessible in the Apps view, and the editor knows it from
   const pea = page.getByRole('region', { name: 'Pod (example.org) pea' });
   await expect(pea).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+  await expectAccessible(page, 'main');
 
   const marks = marksOf(page);
   const head = 'apiVersion: example.org/v1\nkind: Site\nmetadata: { name: shop }\nspec:\n';

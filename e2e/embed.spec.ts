@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { must } from '../src/lib/assert.ts';
 import { seal } from '../src/lib/sealed-text.ts';
+import { expectAccessible } from './axe-check.ts';
 import { closeAllPages, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
 import { passTime } from './session.ts';
@@ -32,11 +33,6 @@ async function show(page: Page, html: string, host = 'localhost') {
 
 const frameOf = (address: string): string => `<iframe title="a" src="${address}" width="1100" height="620"></iframe>`;
 const send = (page: Page, message: object) => page.evaluate((data) => frames[0]?.postMessage(data, '*'), message);
-
-async function expectAccessible(page: Page): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-}
 
 /** The number of different colours in a PNG. */
 function coloursIn(page: Page, png: Buffer): Promise<number> {
@@ -86,14 +82,14 @@ test('Share gives pictures and a frame, which waits for a click, obeys its deck 
   const frame = await show(page, iframe, '127.0.0.1');
   await expect(frame.getByRole('heading')).toHaveText(TITLE);
   await send(page, { kubarium: 'play' });
-  await expectAccessible(page);
+  await expectAccessible(must(page.frames()[1]));
   expect(requests.filter((url) => /\/hub-/.test(url))).toEqual([]);
   await expect(frame.getByRole('link')).toHaveAttribute('href', `${baseURL}/${/#r=[^"]+/.exec(iframe)?.[0]}`);
 
   await frame.getByRole('button', { name: 'Run' }).click();
   await expect(frame.getByRole('button', { name: 'From the start' })).toBeVisible();
   await expect(frame.locator('[data-target="machine:worker-1"]')).toBeVisible();
-  await expectAccessible(page);
+  await expectAccessible(must(page.frames()[1]));
   const clock = frame.locator('header output');
   await send(page, { kubarium: 'seek', seconds: 3.5 });
   await expect(clock).toHaveText('0:03.500');

@@ -1,6 +1,6 @@
 // What the screen of an experiment shows: the prediction, the columns, the past, Why? and dragged faults.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { dropFault } from './cluster-page.ts';
 import { breakIt, button, column, fragmentOfExperiment, ready, verdict } from './experiment-page.ts';
 import { illegibleText } from './legible.ts';
@@ -100,7 +100,6 @@ for (const view of ['machines', 'apps', 'calls'])
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme });
       expect(await illegibleText(page, page.getByRole('main'))).toEqual([]);
-      const { violations } = await new AxeBuilder({ page }).include('main').analyze();
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+      await expectAccessible(page, 'main');
     }
   });

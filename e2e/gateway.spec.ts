@@ -1,6 +1,6 @@
 // The Gateway API in the Apps view. With PICTURES=folder, the tests save screenshots.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { LessonPage } from './lesson-page.ts';
 import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
@@ -26,8 +26,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await expect(share('shop-v1')).toHaveText('shop-v1 90 % got 90 of 100');
   await expect(share('shop-v2')).toHaveText('shop-v2 10 % got 10 of 100');
   await expect(card('visitors')).toContainText(' 0 failed');
-  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
-  expect(violations.map(({ id }) => id)).toEqual([]);
+  await expectAccessible(page, 'main');
   await picture(page, 'split');
 
   await steps.getByRole('button', { name: 'Break shop-v2' }).click();

@@ -94,9 +94,9 @@ test('a teacher hands out homework and a lab sheet, and grades it in accessible 
   await expect(page.getByRole('list', { name: 'Unmatched submissions' })).toBeVisible();
   await checkDialog(page, 'grades');
 
-  await page.goto(fileUrl(labSheet));
-  const recording = () => page.evaluate(async () => JSON.stringify(await window.kubarium?.session()?.export()) ?? '');
-  await expect.poll(recording).toContain('docker push');
+  await page.goto(fileUrl(labSheet), { waitUntil: 'commit' });
+  // The message is a toast, so the page looks for it in every frame.
+  await page.waitForFunction(() => document.querySelector('#root')?.textContent.includes('“Lab 1” is ready'));
   await expectCourseLaptop(page);
   expect(problems).toEqual([]);
 });

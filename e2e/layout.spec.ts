@@ -1,15 +1,11 @@
 // The panels and dialogs around the default cluster, at every size. page/layout.full.test.ts has the checks that need no layout.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { boxOf, choose, openPaused, run, RUNNING_PODS, smallTargets } from './cluster-page.ts';
 import { passTime, passTimeUntil } from './session.ts';
 
 /** 853×480 and 683×512 are 1280×720 and 1024×768 at 150% zoom. */
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '650x465', '390x844'];
-
-async function expectAccessibleDialog(page: Page): Promise<void> {
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
-}
 
 const width = async (element: Locator): Promise<number> => (await boxOf(element)).width;
 
@@ -227,9 +223,7 @@ test('panels and dialogs fit every window, and work with the mouse and the keybo
     await page.setViewportSize({ width: 1280, height: 720 });
     expect(await smallTargets(page, 24)).toEqual([]);
     // Separators lie between the landmarks.
-    const axe = new AxeBuilder({ page }).exclude('.xterm').exclude('.monaco-editor').exclude('[role=separator]');
-    const { violations } = await axe.analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+    await expectAccessible(page, 'html', { exclude: '.xterm, .monaco-editor, [role=separator]' });
   };
 
   await test.step(
@@ -279,7 +273,7 @@ test('panels and dialogs fit every window, and work with the mouse and the keybo
     await page.keyboard.press('Control+k');
     await expect(dialog.getByRole('combobox')).toBeFocused();
     await expect(dialog.getByRole('option', { name: /^Undo/ })).toBeAttached();
-    await expectAccessibleDialog(page);
+    await expectAccessible(page, 'dialog');
     await page.keyboard.press('Escape');
     await expect(dialog).toHaveCount(0);
     await page.keyboard.press('Control+k');
@@ -304,7 +298,7 @@ test('panels and dialogs fit every window, and work with the mouse and the keybo
     await expect(heading('Find your way around')).toBeVisible();
     expect(isLoaded()).toBe(true);
     await expect(help.getByRole('img').first()).toHaveJSProperty('naturalWidth', 1280);
-    await expectAccessibleDialog(page);
+    await expectAccessible(page, 'dialog');
 
     await help.getByRole('group', { name: 'Getting started' }).getByRole('button', { name: 'The terminal' }).click();
     await help.getByRole('link', { name: 'limits', exact: true }).click();
@@ -316,7 +310,7 @@ test('panels and dialogs fit every window, and work with the mouse and the keybo
     const search = help.getByRole('combobox', { name: 'Search the manual' });
     await search.fill('readiness probes');
     await expect(help.getByRole('option').first()).toContainText('Glossary');
-    await expectAccessibleDialog(page);
+    await expectAccessible(page, 'dialog');
     await search.press('Enter');
     await expect(heading('Glossary')).toBeFocused();
     await expect(help.getByRole('listitem').filter({ hasText: /^readiness probe:/ })).toBeInViewport();

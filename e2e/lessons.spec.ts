@@ -1,6 +1,6 @@
 // What only a browser shows of lessons: their layout, their accessibility, a translator and the real editor.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { BARE, boxOf, dropFault } from './cluster-page.ts';
 import { chooseTab } from './course-page.ts';
 import { lessonFixture, LessonPage, openInEditor } from './lesson-page.ts';
@@ -8,11 +8,6 @@ import { passTimeUntil, pauseRun } from './session.ts';
 import { expectClockMoves, expectSound, plain, startTranslator } from './translator.ts';
 
 const PANEL = 'section[aria-label="lesson"]';
-
-async function expectAccessible(page: Page, selector: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).include(selector).exclude('.monaco-editor').analyze();
-  expect.soft(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-}
 
 test('a lesson fits beside the map, and it and its editor are accessible and work under a translator', async ({
   page,
@@ -24,7 +19,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   await page.evaluate(startTranslator, 'wrap' as const);
   await lesson.ready();
   await expect(panel.locator('p').first()).toContainText('«');
-  await expectAccessible(page, PANEL);
+  await expectAccessible(page, PANEL, { exclude: '.monaco-editor' });
   const [map, column] = [await boxOf(target('machine:worker-3')), await boxOf(panel)];
   expect(map.x).toBeGreaterThan(column.x + column.width);
   expect(column.height).toBe(680);
@@ -46,7 +41,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   await panel.getByRole('button', { name: 'Why?' }).click();
   await expect.poll(() => plain(panel)).toContain('you powered off worker-2');
   await expectSound(page);
-  await expectAccessible(page, PANEL);
+  await expectAccessible(page, PANEL, { exclude: '.monaco-editor' });
 
   await page.getByRole('tab', { name: 'Apps' }).click();
   await expect(page.getByRole('main', { name: 'applications of the cluster' })).toContainText('worker-2');
@@ -54,7 +49,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   await expectSound(page);
   await lesson.choose('All lessons');
   await chooseTab(page, 'Applications');
-  await expectAccessible(page, 'dialog');
+  await expectAccessible(page, 'dialog', { exclude: '.monaco-editor' });
 
   const editor = page.getByRole('dialog', { name: 'Write a lesson' });
   await chooseTab(page, 'For teachers');
@@ -63,7 +58,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   await openInEditor(page, lessonFixture('pull-the-plug.md').replace('predict number', 'predict count'));
   await expect.poll(() => plain(editor.getByRole('region', { name: 'mistakes' }))).toContain('Line 15:');
   await expect(editor.locator('.squiggly-error').first()).toBeVisible();
-  await expectAccessible(page, 'dialog');
+  await expectAccessible(page, 'dialog', { exclude: '.monaco-editor' });
   expect(lesson.problems).toEqual([]);
 });
 
@@ -149,5 +144,5 @@ test('the editor colours a lesson’s JavaScript, and a missed goal is accessibl
   await expect(page.locator('.view-lines span span', { hasText: /^const$/ })).not.toHaveClass('mtk1');
   await lesson.type('kubectl run web --image=ngnix');
   await passTimeUntil(lesson.panel.getByRole('img', { name: 'Not met' }));
-  await expectAccessible(page, PANEL);
+  await expectAccessible(page, PANEL, { exclude: '.monaco-editor' });
 });

@@ -1,8 +1,8 @@
 // Chromium really has a small heap here, so the tab crashes unless the page stops in time.
 import { readFileSync } from 'node:fs';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { GROWING_DEPLOYMENT } from '../src/cluster/growth.testing.ts';
+import { expectAccessible } from './axe-check.ts';
 import { booted, openPaused, run } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
 import { autosavesOf, resumeRun, statusOf } from './session.ts';
@@ -51,7 +51,7 @@ test('a Deployment that outgrows the memory is paused and saved, also after a re
   await expect(warning.getByText('The cluster uses an estimated')).toBeFocused();
   expect((await statusOf(page)).running).toBe(false);
   expect(String(await autosavesOf(page))).toContain('--replicas=50000');
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await expectAccessible(page, 'dialog');
   const saving = page.waitForEvent('download');
   await button(page, 'Download the run').click();
   expect(readFileSync(await (await saving).path(), 'utf8')).toContain('--replicas=50000');

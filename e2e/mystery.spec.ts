@@ -1,6 +1,6 @@
 // The layout and the accessibility of a mystery and of What if…, which share one example.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { boxOf, dropFault, faultChips, SMALL } from './cluster-page.ts';
 import { passTime, passTimeUntil } from './session.ts';
 
@@ -13,7 +13,7 @@ test('a mystery leaves the map its room and spares no workload, and it and What 
   await expect(panel.getByRole('heading')).toHaveText('Mystery 5.');
   await passTime(page, 10);
   expect((await boxOf(page.getByRole('main'))).height).toBeGreaterThanOrEqual(432);
-  expect((await new AxeBuilder({ page }).include('[aria-label=mystery]').analyze()).violations).toEqual([]);
+  await expectAccessible(page, '[aria-label=mystery]');
 
   // Pause process treats the paused workload like any other.
   const workloads = page.locator('button[data-target^="object:/registry/deployments/default/"]');
@@ -35,5 +35,5 @@ test('a mystery leaves the map its room and spares no workload, and it and What 
   await workloads.and(page.locator('[data-target$="/shop"]')).click();
   await page.getByRole('button', { name: 'What if…', exact: true }).click();
   await page.getByLabel('preStop hook').selectOption('a preStop sleep of 15 s');
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await expectAccessible(page, 'dialog');
 });

@@ -1,6 +1,6 @@
 // A phone and a tablet, by touch.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { boxOf, choose, ONE_WORKER, openPaused, smallTargets } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { passTimeUntil } from './session.ts';
@@ -14,8 +14,7 @@ test('a learner predicts, types with the row of keys, and powers a machine off @
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const expectUsable = async () => {
     expect(await smallTargets(page, 32)).toEqual([]);
-    const { violations } = await new AxeBuilder({ page }).exclude('.xterm').withTags(['wcag2a', 'wcag2aa']).analyze();
-    expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+    await expectAccessible(page, 'html', { exclude: '.xterm', runOnly: ['wcag2a', 'wcag2aa'] });
   };
   await lesson.open('silent-machine');
   await expect(button('Predict')).toBeInViewport({ ratio: 1 });

@@ -1,6 +1,6 @@
 // The Present layout on a 1280×720 projector.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { boxOf, switchOption, takeStep } from './cluster-page.ts';
 import { passTimeUntil, pauseRun } from './session.ts';
 
@@ -73,8 +73,7 @@ test('a rollout and a fault are readable from the back row, also beside the brow
   await expect(strip).toHaveCount(0);
   await expect(bars).toHaveCount(0);
   await expect(main).not.toContainText('Bars:');
-  const { violations } = await new AxeBuilder({ page }).include('main').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+  await expectAccessible(page, 'main');
 
   // The old ReplicaSet gives way once it is empty.
   await passTimeUntil(main.locator('[data-revisions="1"]'), 5);

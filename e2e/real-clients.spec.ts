@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test as base, type BrowserContext, type Page } from '@playwright/test';
 import { kubeconfigCommand } from '../src/gateway/kubeconfig.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
+import { expectAccessible } from './axe-check.ts';
 import {
   BARE,
   booted,
@@ -125,8 +125,7 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   expect(statSync(kubeconfig).mode & 0o777).toBe(0o600);
   const address = await page.getByLabel('Address', { exact: true }).inputValue();
   expect(address).toMatch(/^https:\/\/127\.0\.0\.1:\d+$/);
-  const { violations } = await new AxeBuilder({ page }).include('dialog').analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+  await expectAccessible(page, 'dialog');
   for (const [label, text] of [
     ['In a shell', kubeconfigCommand(kubeconfig)],
     ['Then try', 'kubectl get nodes'],

@@ -1,14 +1,11 @@
 // The browser's real storage and the real editor. page/autosave.full.test.ts and page/saved-lessons.full.test.ts cover the rest.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { BARE, continueAfterReload, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { chooseTab, openTeacherTool } from './course-page.ts';
 import { replayInNode } from './replay.ts';
 import { autosaveWithPicture, button, expectMessage, LESSON, PROGRESS_FILE } from './saved-runs.ts';
 import { autosavesOf, passTime, recordingOf } from './session.ts';
-
-const passesAxe = async (page: Page, part: string) =>
-  expect((await new AxeBuilder({ page }).include(part).analyze()).violations).toEqual([]);
 
 test("a reload keeps the run, the editor's draft and earlier drafts of a lesson", async ({ page }) => {
   await page.addInitScript((text) => (localStorage['kubarium.lesson-draft'] ??= text), LESSON);
@@ -37,7 +34,7 @@ test("a reload keeps the run, the editor's draft and earlier drafts of a lesson"
   await test.step('the new draft has set the earlier one aside', async () => {
     await editLesson();
     await page.getByText('Earlier drafts (1)').press('Enter');
-    await passesAxe(page, 'dialog details');
+    await expectAccessible(page, 'dialog details');
     await page.getByRole('button', { name: 'Open Two steps' }).press('Enter');
     await expect(dialog.locator('.view-lines')).toContainText(/Two\ssteps/);
     page.once('dialog', (question) => void question.accept());
@@ -55,7 +52,7 @@ test("a reload keeps the run, the editor's draft and earlier drafts of a lesson"
     await chooseTab(page, 'Lessons');
     await dialog.getByRole('searchbox').fill('it-comes-back');
     await expect(dialog.locator('[data-lesson="it-comes-back"]')).toContainText('Done');
-    await passesAxe(page, 'dialog');
+    await expectAccessible(page, 'dialog');
   });
 });
 

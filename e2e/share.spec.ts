@@ -1,15 +1,10 @@
 // The clipboard, the focus, the layout and the accessibility of sharing. page/share.full.test.ts covers what links and files contain.
 import { readFile } from 'node:fs/promises';
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { BARE, dropFile, openPaused, run } from './cluster-page.ts';
 import { button, ofAnotherBuild, SECRET, sharedRunCard } from './saved-runs.ts';
 import { passTime } from './session.ts';
-
-async function expectAccessible(page: Page, part: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page }).include(part).analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-}
 
 test('Share copies a link, asks about a dropped Secret, and shows the cards of an opened file', async ({
   page,

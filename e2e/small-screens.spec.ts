@@ -1,6 +1,6 @@
 // What stays in view on a phone, at 200% and 400% zoom, and in forced colours.
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { boxOf } from './cluster-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { passTime, passTimeUntil, pauseRun } from './session.ts';
@@ -67,8 +67,7 @@ test('the inspector leaves the selection and the result of a fault in view', asy
     await page.keyboard.press('0');
     await expect(pod).toHaveAccessibleName(/^shop[ -]…?\w{5}$/);
     await expect(pod).toHaveAccessibleDescription(/^shop-\w+-\w{5}: Running/);
-    const { violations } = await new AxeBuilder({ page }).withRules('label-content-name-mismatch').analyze();
-    expect(violations.flatMap(({ nodes }) => nodes.map(({ html }) => html))).toEqual([]);
+    await expectAccessible(page, 'html', { runOnly: ['label-content-name-mismatch'] });
   });
 
   await test.step('wider paragraph spacing leaves a node’s status inside its card', async () => {
@@ -105,10 +104,7 @@ test('the first lesson shows everything that it points at', async ({ page }) => 
   await lesson.open('tour');
   await pauseRun(page);
   await expectInView(target(page, 'machine:worker-1'), button(page, 'Next'));
-  const { violations } = await new AxeBuilder({ page })
-    .withTags(['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'])
-    .analyze();
-  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
+  await expectAccessible(page, 'html', { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'] });
   // The lesson resumes the run whenever a step needs it, and holds it for its question.
   await next();
   await expectAtBothSizes(page, target(page, 'component:cp-1/kube-apiserver'), lesson.panel);

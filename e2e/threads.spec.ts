@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { devices, expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { booted, choose, closeAllPages, continueAfterReload, openCluster, run } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
 import { serveDist } from './serve-dist.ts';
@@ -36,7 +36,7 @@ test('workers end in a long hurry and come back, and the user can choose one thr
   await choose(page, 'Threads');
   const dialog = page.getByRole('dialog', { name: 'Threads' });
   await expect(dialog.getByRole('radio', { name: /Automatic.*uses Web Workers/ })).toBeChecked();
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await expectAccessible(page, 'dialog');
   await dialog.getByRole('radio', { name: /^One thread/ }).check();
   await expect(dialog.getByRole('status')).toHaveText('The cluster is running in one thread.');
   await onlyTheHub();

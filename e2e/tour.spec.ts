@@ -1,5 +1,5 @@
-import AxeBuilder from '@axe-core/playwright';
 import { expect, test, type Page } from '@playwright/test';
+import { expectAccessible } from './axe-check.ts';
 import { listen } from './screen-reader.ts';
 import { boxOf } from './cluster-page.ts';
 import { statusOf } from './session.ts';
@@ -47,7 +47,7 @@ async function predictWithScreenReader(page: Page): Promise<void> {
   await page.keyboard.press('Enter');
   await reader.hear(/Which component creates the Pod objects/);
   await expect(page.getByRole('button', { name: 'Predict' })).toBeInViewport({ ratio: 1 });
-  expect((await new AxeBuilder({ page }).include('main').include('[data-story]').analyze()).violations).toEqual([]);
+  await expectAccessible(page, 'main, [data-story]');
   for (const key of ['Tab', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
   await reader.hear(/radio, The scheduler/);
   await page.keyboard.press('Enter');

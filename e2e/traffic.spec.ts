@@ -59,7 +59,7 @@ test('the slider starts a traffic spike, failures pile up, and a chart leads to 
     const pile = page.getByRole('button', { name: /^Pile of requests/ });
     await pile.press('Enter');
     await expect(page.getByRole('menuitem').first()).toBeFocused();
-    await expectAccessible(page, 'main', '[role=menu]');
+    await expectAccessible(page, 'main, [role=menu]');
     await page.getByRole('menuitem', { name: 'Empty the pile' }).click();
     await expect(pile).toBeFocused();
   });
