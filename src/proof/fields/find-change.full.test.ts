@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { createCluster, why, type WhyReport } from '../../library/index.ts';
+import { BUILD } from '../../sim/build.ts';
+import { SECOND } from '../../sim/env.ts';
+import type { Input, Recording } from '../../sim/session.ts';
+import { typedRun } from '../typed-run.testing.ts';
 
 const labels = (app: string) => ({ app });
 
@@ -30,14 +34,28 @@ const client = (url: string): object =>
 
 const APPLY = 'kubectl apply -f app.yaml';
 
+/** The cluster is ready by this second. */
+const START = 8;
+
+/** A run that writes app.yaml and then takes the steps. A text is a typed line, and a number is a wait in seconds. */
+function recordingOf(file: string, steps: readonly (string | number)[]): Recording {
+  const lines: Record<number, string> = {};
+  let second = START;
+  for (const step of steps) {
+    if (typeof step === 'number') second += step;
+    else lines[second++] = step;
+  }
+  const run = typedRun(lines);
+  const text = JSON.stringify({ session: 1, kind: 'file', path: 'app.yaml', text: file });
+  const write: Input = { at: (START - 1) * SECOND, kind: 'text', process: 'laptop/terminal', text };
+  const inputs = [write, ...run.inputs];
+  return { ...run, format: 'kubarium/2', build: BUILD, inputs, choices: {}, until: second * SECOND, hash: '' };
+}
+
 /** The report for a run with these objects in app.yaml, and the lines of that file. */
 async function explained(objects: readonly object[], ...steps: readonly (string | number)[]) {
-  const cluster = await createCluster({ controlPlanes: 1, workers: 1 });
   const text = objects.map((object) => stringify(object)).join('---\n');
-  await cluster.writeFile('app.yaml', text);
-  for (const step of steps) await (typeof step === 'number' ? cluster.runFor(`${step}s`) : cluster.type(step));
-  const report = await why(await cluster.save());
-  await cluster.stop();
+  const report = await why(JSON.stringify(recordingOf(text, steps)));
   const lines = report.search?.changes.map(({ line = 0 }) => text.split('\n')[line - 1]?.trim());
   return { ...report, lines };
 }
@@ -174,7 +192,13 @@ describe('the search inside a change', () => {
   });
 
   it('searches nothing when a fault explains the problem', async () => {
-    const report = await explained([deployment('web')], APPLY, 10, 'fault power-off worker-1', 60);
+    const cluster = await createCluster({ controlPlanes: 1, workers: 1 });
+    await cluster.type('kubectl create deployment web --image=nginx');
+    await cluster.runFor('10s');
+    await cluster.type('fault power-off worker-1');
+    await cluster.runFor('60s');
+    const report = await why(await cluster.save());
+    await cluster.stop();
     expect(report).toMatchObject({ healthy: false, search: null });
     expect(report.causes).toEqual([{ action: expect.stringContaining('worker-1'), proven: false }]);
   });
