@@ -19,6 +19,7 @@ describe('exam tasks', () => {
 
   it('reports free points, a solution that fails, and a wrong answer that passes', async () => {
     const broken = must(TASK_TEXTS.get('read-only-account'))
+      .replace('workers=1', 'controlPlaneNodes=false workers=0')
       .replace('require serviceaccount/{{account}}', 'require serviceaccount/default')
       .replace('--verb=list,get', '--verb=list')
       .replace(/ {2}test .*\n/g, '');

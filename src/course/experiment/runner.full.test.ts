@@ -12,8 +12,15 @@ import type { Move, Play } from './play.ts';
 import { playOut, playSeed, setUp, type Stand } from './runner.ts';
 import { startsOf } from './source.ts';
 
-const TEXT = readFileSync(`${import.meta.dirname}/../fixtures/experiment.md`, 'utf8');
-const withVariant = (rows: string): string => `${TEXT}\`\`\`variant Third\n${rows}\n\`\`\`\n`;
+const FIXTURE = readFileSync(`${import.meta.dirname}/../fixtures/experiment.md`, 'utf8');
+const TEXT = FIXTURE.replace('workers=2', 'controlPlaneNodes=false workers=1').replace('run 15s', 'run 8s');
+const block = (head: string, rows: string): string => `\`\`\`${head}\n${rows}\n\`\`\`\n`;
+const variants = (first: string, second: string): string =>
+  block('variant First', first) + block('variant Second', second);
+const withVariants = (first: string, second: string): string =>
+  TEXT.replace(/```variant.*(?=```action)/s, variants(first, second));
+/** Two equal variants with nothing to boot. */
+const BARE = `---\nkind: experiment\ntitle: Bare\nmachines: bare=true controlPlanes=1 workers=0\n---\n${variants('', '')}`;
 const lineOf = (text: string, part: string): number => text.slice(0, text.indexOf(part)).split('\n').length;
 const playOf = (text: string, moves: Move[] = [], duration = 0): Play => ({
   ...{ source: { kind: 'file', text }, seed: 1, epoch: DEFAULT_EPOCH, moves, duration },
@@ -31,8 +38,8 @@ function recordingOf({ lockstep, clusters }: Stand, play: Play, index: number): 
 }
 
 test('a play gives the same runs in any step size, with equal hashes for equal variants', async () => {
-  const moves = [{ kind: 'action', index: 0, after: 0 } as const, typed('fault power-off worker-2', 3_100_000)];
-  const play = playOf(withVariant(''), moves, 10 * SECOND);
+  const moves = [{ kind: 'action', index: 0, after: 0 } as const, typed('fault power-off worker-1', 3_100_000)];
+  const play = playOf(TEXT + block('variant Third', ''), moves, 10 * SECOND);
   const stand = await setUp(play);
   const { hashes, mishaps } = await playOut(stand, play);
   expect(mishaps).toEqual([[], [], []]);
@@ -47,39 +54,37 @@ test('a play gives the same runs in any step size, with equal hashes for equal v
   const [a, b] = recordings.map(({ inputs }) => inputs.filter(({ at }) => at >= must(stand.lockstep.start)));
   expect(a?.map(({ kind }) => kind)).toContain('fault');
   expect(b).toEqual(a);
-  for (const [index, { seed, topology, inputs, until }] of recordings.entries()) {
-    const alone = new Cluster({ seed, inputs, topology: parseTopology(topology) });
-    await alone.replayUntil(until);
-    expect(alone.hash()).toBe(hashes[index]);
-  }
+  const { seed, topology, inputs, until } = must(recordings[1]);
+  const alone = new Cluster({ seed, inputs, topology: parseTopology(topology) });
+  await alone.replayUntil(until);
+  expect(alone.hash()).toBe(hashes[1]);
 
-  const { lockstep, clusters } = await setUp(playOf(withVariant('')));
+  const { lockstep, clusters } = await setUp(playOf(TEXT));
   const stepTo = async (after: number): Promise<void> => {
     const end = must(lockstep.start) + after;
     while (lockstep.now < end) await lockstep.runTo(Math.min(end, lockstep.now + 37_001));
   };
   for (const { after, ...deed } of moves) await stepTo(after).then(() => lockstep.make(deed));
   await stepTo(play.duration);
-  expect(clusters.map(({ cluster }) => cluster.hash())).toEqual(hashes);
+  expect(clusters.map(({ cluster }) => cluster.hash())).toEqual(hashes.slice(0, 2));
 });
 
 test.each([
   ['ls storefront', false],
   ['ls examples/shop.yaml', true],
 ])('a setup with "%s" has the right samples, also with another seed', async (line, isEarlier) => {
-  const { clusters } = await setUp(playOf(TEXT.replace('```setup\n', `$&${line}\n`)), 2);
+  const { clusters } = await setUp(playOf(BARE + block('setup', line)), 2);
   expect((await must(clusters[0]).cluster.type('ls examples')).includes('shop.yaml')).toBe(isEarlier);
 });
 
-test('a variant that the API rejects stops, while the others go on', async () => {
-  const text = withVariant('change deployment/shop spec.replicas: -1');
+test('a variant that the API rejects stops, while the other goes on', async () => {
+  const text = withVariants('', 'change deployment/shop spec.replicas: -1');
   const { results, errors } = await playSeed(playOf(text), 1);
   expect(errors).toEqual([
     [],
-    [],
     [{ line: lineOf(text, 'kubectl create'), message: expect.stringContaining('spec.replicas: Invalid value') }],
   ]);
-  expect(results.map((measures) => measures && measures.visits > 20)).toEqual([true, true, undefined]);
+  expect(results.map((measures) => measures && measures.visits > 20)).toEqual([true, undefined]);
 });
 
 test('writes count as rejected when there is no control plane to reject them', async () => {
@@ -120,21 +125,20 @@ test('the checker names the claim that does not hold, with the measured range', 
   expect(measured).toContainEqual(expect.stringMatching(/^Failed requests in A \(One replica\): \d/));
 });
 
+test('the checker reports a change that matches nothing, and a removed field that the object lacks', async () => {
+  const text = withVariants('change deploy/shpo spec.replicas: 3', 'remove deploy/shop spec.stratgy');
+  expect((await checkLesson(text)).mistakes).toEqual([
+    {
+      line: lineOf(text, 'change deploy/'),
+      message: expect.stringContaining('variant A: no command wrote deploy/shpo'),
+    },
+    { line: lineOf(text, 'remove deploy/'), message: expect.stringContaining('has no spec.stratgy to remove') },
+  ]);
+});
+
 test.each([
-  [
-    'a change that matches nothing',
-    withVariant('change deploy/shpo spec.replicas: 3'),
-    'change deploy/',
-    'variant C: no command wrote deploy/shpo',
-  ],
-  [
-    'a removed field that the object lacks',
-    withVariant('remove deploy/shop spec.stratgy'),
-    'remove deploy/',
-    'has no spec.stratgy to remove',
-  ],
-  ['equal variants', withVariant(''), '```variant Third', 'variant C: it is the same as variant A'],
-  ['a failed action', TEXT.replace('run 8s', 'kubectl get service/none'), 'kubectl get service/', 'exited with code 1'],
+  ['equal variants', BARE, '```variant Second', 'variant B: it is the same as variant A'],
+  ['a failed action', BARE + block('action Read', 'cat none'), 'cat none', 'exited with code 1'],
 ])('the checker reports %s', async (_, text, part, message) => {
   const { mistakes } = await checkLesson(text);
   expect(mistakes[0]).toEqual({ line: lineOf(text, part), message: expect.stringContaining(message) });

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '../../cluster/cluster.ts';
 import { parseTopology, topologyJson } from '../../cluster/topology.ts';
 import { must } from '../../lib/assert.ts';
@@ -42,7 +42,7 @@ let from: number;
 let pods: readonly PodView[];
 
 beforeAll(async () => {
-  const topology = { controlPlanes: 1, workers: 2 };
+  const topology = { controlPlanes: 1, controlPlaneNodes: false, workers: 1 };
   const onTrace = (events: readonly TraceEvent[]): void => {
     for (const event of events) {
       observer.see(event);
@@ -56,7 +56,7 @@ beforeAll(async () => {
   await cluster.type('kubectl apply -n team -f mine.yaml');
   await cluster.type('kubectl create service nodeport web --tcp=80 --node-port=30080 -n team');
   await cluster.type('kubectl scale -n team deployment/web --replicas=1');
-  await cluster.runFor(15 * SECOND);
+  await cluster.runFor(8 * SECOND);
   await cluster.type('kubectl get pods -n team');
   await cluster.type('visit http://10.0.0.21:30080/ every 100ms');
   await cluster.runFor(2 * SECOND);
@@ -93,34 +93,44 @@ const PRE_STOP = [
   { preStop: { sleep: { seconds: 5 } } },
 ] as const;
 
-async function saved(base: Recording) {
-  const source = whatIf(base, [REPLICAS, 3], PRE_STOP);
-  const played = await play(source);
-  const run = { recording: base, actions: actionsOf(base.inputs), story: story.story() };
-  return { played, text: experimentText(experimentOf(source), run, pods, played.clusters) };
-}
+describe('a What if with more replicas and a preStop hook', () => {
+  const sourceOf = (base: Recording): Source => whatIf(base, [REPLICAS, 3], PRE_STOP);
+  let played: Awaited<ReturnType<typeof play>>;
 
-test('the change outlasts kubectl scale, a later command finds its Pod, and the saved file has the same winner', async () => {
-  const { played, text } = await saved(recording);
-  expect(readAs('deployments', played.clusters[1]?.world.objects.get(KEY)).spec?.replicas).toBe(3);
-  expect(played.mishaps).toEqual([[], []]);
-  expect(played.winners).toEqual([1]);
-  expect(text).toContain('```file mine.yaml\napiVersion');
-  expect(text).toContain('kubectl delete pod -n team {{pod1}} --wait=false\nrun 10s\n');
-  expect(text).not.toMatch(/```recording|kubectl get/);
+  beforeAll(async () => {
+    played = await play(sourceOf(recording));
+  });
 
-  const again = await play({ kind: 'file', text });
-  expect([again.errors, again.winners]).toEqual([[[], []], [1]]);
-  expect(again.lockstep.experiment.conclusions.map((conclusion) => holds(conclusion, again.results))).toEqual([true]);
-}, 120_000);
+  function saved(base: Recording): string {
+    const run = { recording: base, actions: actionsOf(base.inputs), story: story.story() };
+    return experimentText(experimentOf(sourceOf(base)), run, pods, played.clusters);
+  }
 
-test('a second version of a file makes the setup a recording', async () => {
-  const edit = { ...terminalInput({ session: 1, kind: 'file', path: 'mine.yaml', text: '' }), at: from - 1 };
-  const { text } = await saved({ ...recording, inputs: [...recording.inputs, edit].sort((a, b) => a.at - b.at) });
-  expect(text).toMatch(/```action .*```recording/s);
-  const again = await play({ kind: 'file', text });
-  expect([again.errors, again.winners]).toEqual([[[], []], [1]]);
-}, 120_000);
+  test('outlasts kubectl scale, and a later command finds its Pod', () => {
+    expect(readAs('deployments', played.clusters[1]?.world.objects.get(KEY)).spec?.replicas).toBe(3);
+    expect(played.mishaps).toEqual([[], []]);
+    expect(played.winners).toEqual([1]);
+  });
+
+  test('is saved as a file that has the same winner', async () => {
+    const text = saved(recording);
+    expect(text).toContain('```file mine.yaml\napiVersion');
+    expect(text).toContain('kubectl delete pod -n team {{pod1}} --wait=false\nrun 10s\n');
+    expect(text).not.toMatch(/```recording|kubectl get/);
+
+    const again = await play({ kind: 'file', text });
+    expect([again.errors, again.winners]).toEqual([[[], []], [1]]);
+    expect(again.lockstep.experiment.conclusions.map((conclusion) => holds(conclusion, again.results))).toEqual([true]);
+  }, 120_000);
+
+  test('is saved with a recording as its setup if a file has a second version', async () => {
+    const edit = { ...terminalInput({ session: 1, kind: 'file', path: 'mine.yaml', text: '' }), at: from - 1 };
+    const text = saved({ ...recording, inputs: [...recording.inputs, edit].sort((a, b) => a.at - b.at) });
+    expect(text).toMatch(/```action .*```recording/s);
+    const again = await play({ kind: 'file', text });
+    expect([again.errors, again.winners]).toEqual([[[], []], [1]]);
+  }, 120_000);
+});
 
 test('a cluster that goes on alone can be scaled, and a second What if overrules the first', async () => {
   const [, first] = experimentOf(whatIf(recording, [REPLICAS, 3])).variants;
