@@ -6,7 +6,7 @@ import { createInThread } from '../sim/placement/in-thread.ts';
 import { runDrill } from './drill.ts';
 import { runJob } from './job.ts';
 import type { DrillFiles, FailureName } from './result.ts';
-import { shopFiles } from './shop.testing.ts';
+import { shopFiles, withWorkers } from './shop.testing.ts';
 
 const single = shopFiles({ name: 'single', spec: { replicas: 1, strategy: { type: 'Recreate' } }, budget: false });
 const abrupt = shopFiles({ name: 'abrupt', container: { lifecycle: undefined } });
@@ -16,8 +16,9 @@ const fixed = shopFiles({
   spec: { replicas: 1, updateStrategy: { type: 'OnDelete' } },
   budget: { minAvailable: 1 },
 });
+const LOCAL_TRAFFIC = { type: 'LoadBalancer', externalTrafficPolicy: 'Local' };
 /** The entry at its load balancer comes last. */
-const local = shopFiles({ name: 'local', service: { type: 'LoadBalancer', externalTrafficPolicy: 'Local' } });
+const local = shopFiles({ name: 'local', service: LOCAL_TRAFFIC });
 
 async function verdicts(failure: FailureName, files: DrillFiles) {
   const { failures, obstacle } = await runDrill({ files: { ...shopFiles(), ...files }, only: [failure] }, runJob);
@@ -38,19 +39,21 @@ describe('a drill', { timeout: 240_000 }, () => {
   });
 
   it('notices when a Pod stops before its load balancer has left the node', async () => {
+    const common = { spec: { replicas: 2 }, service: LOCAL_TRAFFIC };
     const graceful = shopFiles({
+      ...common,
       name: 'patient',
-      service: { type: 'LoadBalancer', externalTrafficPolicy: 'Local' },
       container: { lifecycle: { preStop: { sleep: { seconds: 28 } } } },
     });
-    const { failures } = await runDrill({ files: { ...local, ...graceful }, only: ['drain'] }, runJob);
+    const files = { ...shopFiles({ ...common, name: 'local' }), ...graceful, ...withWorkers(3) };
+    const { failures } = await runDrill({ files, only: ['drain'] }, runJob);
     const outcomeOf = (service: string) => failures[0]?.entries.findLast(({ name }) => name.includes(service))?.outcome;
     expect(outcomeOf('local')).toMatch(/requests took more than 1 s/);
     expect(outcomeOf('patient')).toBe('All requests succeeded.');
   });
 
   it('has the same run with and without a plan, and its recording replays', async () => {
-    const job = { input: { files: single }, failure: 'crash' } as const;
+    const job = { input: { files: { ...single, ...withWorkers(1) } }, failure: 'crash' } as const;
     const { verdict } = await runJob(job);
     expect((await runJob({ ...job, target: { workloads: [0] } })).verdict).toEqual(verdict);
     expect(verdict?.survived).toBe(false);

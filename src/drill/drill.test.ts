@@ -7,7 +7,7 @@ import type { FailurePlan } from './job-data.ts';
 import { FAILURE_NAMES, type DrillProgress, type DrillResult, type FailureName } from './result.ts';
 import { runJob } from './job.ts';
 import { workloadRows } from './rows.ts';
-import { shopFiles } from './shop.testing.ts';
+import { shopFiles, withWorkers } from './shop.testing.ts';
 import { allCells, drillStatus } from './status.ts';
 
 const application = await readApplication({ files: { ...shopFiles({ name: 'a' }), ...shopFiles({ name: 'b' }) } });
@@ -43,7 +43,9 @@ async function run({ target }: DrillJob): Promise<DrillJobResult> {
 }
 
 it('drills a rollout in a simulated cluster, and fails only the Deployment without a preStop hook', async () => {
-  const files = { ...shopFiles(), ...shopFiles({ name: 'abrupt', container: { lifecycle: undefined } }) };
+  const spec = { replicas: 2 };
+  const abrupt = shopFiles({ name: 'abrupt', spec, container: { lifecycle: undefined } });
+  const files = { ...shopFiles({ spec }), ...abrupt, ...withWorkers(2) };
   const { failures } = await runDrill({ files, only: ['rollout'] }, runJob);
   const verdicts = failures[0]?.entries.map(({ name, survived }) => [name.split(/[/:]/)[1], survived]);
   expect(Object.fromEntries(verdicts ?? [])).toEqual({ shop: true, abrupt: false });

@@ -13,6 +13,11 @@ export interface ShopOptions {
   readonly budget?: object | false;
 }
 
+/** A drill file for a cluster that is smaller than the default one. */
+export const withWorkers = (workers: number): DrillFiles => ({
+  'drill.yaml': JSON.stringify({ format: 'kubarium-drill/1', machines: { workers } }),
+});
+
 export function shopFiles({
   name = 'shop',
   kind = 'Deployment',

@@ -10,10 +10,10 @@ const pods = (app: string) => ({ podSelector: { matchLabels: { app } } });
 const drillFile = (...callers: string[]) =>
   JSON.stringify({
     format: 'kubarium-drill/1',
-    machines: { workers: 3, zones: 1 },
+    machines: { workers: 1 },
     images: callers.map((name) => ({ image: `registry.example.com/${name}`, calls: ['http://stock/'] })),
   });
-const app = (name: string) => shopFiles({ name, spec: { replicas: 2 } });
+const app = (name: string) => shopFiles({ name, spec: { replicas: 1 } });
 
 it("enforces NetworkPolicies on the application's calls, but not on the visitors", { timeout: 240_000 }, async () => {
   const files = {
@@ -47,7 +47,7 @@ it('names the policy that blocks the calls of a new Pod', { timeout: 240_000 }, 
   const files = {
     ...shopFiles({ spec: { replicas: 1 } }),
     ...shopFiles({ name: 'stock', spec: { replicas: 1 } }),
-    'drill.yaml': drillFile('shop').replace('"workers":3', '"workers":1'),
+    'drill.yaml': drillFile('shop'),
     'policy.yaml': yamlStream(policy('old', { ...pods('stock'), ingress: [{ from: first }] })),
   };
   const [shop] = allCells(await runDrill({ files, only: ['rollout'] }, runJob));
