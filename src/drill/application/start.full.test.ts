@@ -7,7 +7,7 @@ import { startApplication } from './start.ts';
 
 async function start(...objects: object[]) {
   const application = await readApplication({ files: { 'a.yaml': yamlStream(...objects) } });
-  const run = new DrillRun({ controlPlanes: 1, workers: 2, cloud: true, controlPlaneNodes: false }, 1);
+  const run = new DrillRun({ controlPlanes: 1, workers: 1, cloud: true, controlPlaneNodes: false }, 1);
   await run.boot();
   return { run, application, obstacle: await startApplication(run, application) };
 }

@@ -1,4 +1,4 @@
-import { isPodReady } from '../../api/pods.ts';
+import { isPodActive, isPodReady } from '../../api/pods.ts';
 import { keyOf, KINDS } from '../../api/scheme.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { num } from '../../cli/kubectl/object.ts';
@@ -53,11 +53,15 @@ export async function startApplication(run: DrillRun, application: Application):
   const { world, epoch } = run.model;
   const startups = new Map(standIns.map(({ image, startup }) => [image, parseDuration(startup)]));
   // Without a readiness probe, a pod is Ready before its program listens or crashes.
-  const hasSettled = (pod: StoredObject): boolean =>
-    statusesOf(readAs('pods', pod)).every(({ image, state }) => {
+  const hasSettled = (stored: StoredObject): boolean => {
+    const pod = readAs('pods', stored);
+    // The workload's status still counts a Pod for a moment after it has crashed.
+    if (isPodActive(pod) && !isPodReady(pod)) return false;
+    return statusesOf(pod).every(({ image, state }) => {
       const since = parseTime(state?.running?.startedAt ?? '') ?? 0;
       return epoch + run.now >= since + (startups.get(image) ?? 0) + SETTLING;
     });
+  };
   const waiting = () =>
     workloads.filter((workload) => !hasStarted(world, workload) || !podsOf(world, workload).every(hasSettled));
   const readyPods = () =>
