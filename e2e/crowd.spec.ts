@@ -1,19 +1,52 @@
 // The picture for many machines: zones, nodes and Pods in groups, above a folded control plane.
 import { expect, test, type Page } from '@playwright/test';
-import { boxOf, dropFault, openCluster, openPaused, run } from './cluster-page.ts';
+import { boxOf, dropFault, openCluster, openPaused, run, type ClusterPage } from './cluster-page.ts';
 import { passTime, passTimeUntil, pauseRun, statusOf } from './session.ts';
 
 const titleOf = (page: Page) =>
   page.getByRole('complementary', { name: 'inspector' }).getByRole('heading', { level: 2 });
 
-test('a large cluster is drawn by zone, with a search, a zoom and faults on its zones', async ({ page }) => {
+/** Drains the node of a Pod of cart, whose PodDisruptionBudget allows no eviction. */
+async function expectVerdictOnDrain(cluster: ClusterPage, host: string): Promise<void> {
+  const { page } = cluster;
+  const panel = page.getByRole('complementary', { name: 'After the drain' });
+  await expect(panel).toBeHidden();
+  await run(cluster, `kubectl drain ${host} --ignore-daemonsets --delete-emptydir-data --timeout=1s`);
+  await expect(panel).toContainText('No verdict yet');
+  await expect(panel).toContainText('A simulation of scheduling, not of your programs.');
+  await panel.getByRole('button', { name: 'Skip to the verdict' }).press('Enter');
+  await expect(page.locator('[data-says]')).toContainText(
+    `PodDisruptionBudget default/cart blocks the drain of ${host}.`,
+  );
+  await expect(panel.locator(':focus')).toContainText('Kept a Ready Pod');
+
+  const why = panel.getByRole('button', { name: 'Why? default/cart', exact: true });
+  await why.press('Enter');
+  await expect(page.locator('[data-panel="inspector"] :focus')).toContainText('allows no evictions');
+  await page.keyboard.press('Escape');
+  await expect(why).toBeFocused();
+
+  const title = panel.getByRole('button', { name: 'After the drain' });
+  await title.click();
+  await expect(why).toBeHidden();
+  await title.click();
+  await expect(why).toBeVisible();
+
+  await page.getByRole('slider', { name: 'playhead' }).press('Home');
+  await expect(panel).toBeHidden();
+  await page.getByRole('slider', { name: 'playhead' }).press('End');
+  await expect(why).toBeVisible();
+}
+
+test('a large cluster is drawn by zone, with a search, a zoom, a verdict on a drain and faults on its zones', async ({
+  page,
+}) => {
   const cluster = await openPaused(page, '#controlPlanes=1&workers=13&zones=3&nodes=light&placement=in-thread');
   const machine = (name: string) => cluster.target(`machine:${name}`);
-  await run(cluster, 'kubectl create deployment cart --image=nginx --replicas=2; kubectl cordon worker-5');
+  await run(cluster, 'kubectl create deployment cart --image=nginx --replicas=2');
   await run(cluster, 'kubectl create deployment cart-cache --image=nginx --replicas=3');
-  await run(cluster, `kubectl run big --image=nginx --overrides='{"spec":{"nodeSelector":{"size":"big"}}}'`);
-  await passTimeUntil(page.getByRole('button', { name: '1 Pending' }));
-  await expect(machine('worker-5')).toContainText(/cordoned.*CPU \d+%/);
+  await run(cluster, 'kubectl create pdb cart --selector=app=cart --min-available=2');
+  await passTime(page, 5);
 
   const found = page.locator('[data-found="true"]');
   await page.getByRole('group', { name: 'legend' }).getByRole('button', { name: 'cart-cache' }).click();
@@ -29,6 +62,12 @@ test('a large cluster is drawn by zone, with a search, a zoom and faults on its 
   await expect(machine(host)).toBeFocused();
   await page.keyboard.press('0');
   await expect(page.locator('[data-target^="machine:worker-"]')).toHaveCount(13);
+
+  await test.step('the panel waits for the outcome of a drain, explains it, and follows the playhead', () =>
+    expectVerdictOnDrain(cluster, host));
+  await expect(machine(host)).toContainText(/cordoned.*CPU \d+%/);
+  await run(cluster, `kubectl run big --image=nginx --overrides='{"spec":{"nodeSelector":{"size":"big"}}}'`);
+  await passTimeUntil(page.getByRole('button', { name: '1 Pending' }));
 
   const zone = cluster.target('zone:central-1b');
   await dropFault(cluster, 'power-off', zone.getByRole('heading'));
