@@ -1,14 +1,14 @@
 // What Monaco completes, explains and marks in an image description, a Helm template and a custom resource.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { packChart } from '../src/cli/helm/chart/archive.ts';
 import { textToBytes } from '../src/lib/byte-text.ts';
 import { custom, DEFINE, ODD_POD, OPERATE } from '../src/ui/selectors/custom-kinds.testing.ts';
 import { expectAccessible } from './axe-check.ts';
-import { BARE, ONE_WORKER, openPaused, run } from './cluster-page.ts';
+import { ONE_WORKER, openPaused, pasteLine, run } from './cluster-page.ts';
 import { replayInNode } from './replay.ts';
-import { passTime, passTimeUntil, recordingOf } from './session.ts';
+import { passTimeUntil, recordingOf } from './session.ts';
 
 const metadata = (name: string): string => `apiVersion: v2\nname: ${name}\nversion: 1.0.0\n`;
 const SUBCHART = { 'Chart.yaml': metadata('base'), 'templates/_image.tpl': '{{ define "image" }}nginx:1.27{{ end }}' };
@@ -50,8 +50,6 @@ async function dropChart(page: Page): Promise<void> {
     await browser.send('Input.dispatchDragEvent', { type, x: 400, y: 300, data });
 }
 
-const marksOf = (page: Page): Locator => page.locator('.monaco-editor :is(.squiggly-warning, .squiggly-error)');
-
 /** Replaces the text of the editor. Pasting does not indent. */
 async function write(page: Page, text: string): Promise<void> {
   // A pointer that rested on the text would open a hover at some point.
@@ -79,9 +77,12 @@ async function expectHover(page: Page, field: string, text: string): Promise<voi
   await page.mouse.move(0, 0);
 }
 
-test('the editor completes and checks an image description, and previews a dropped chart', async ({ page }) => {
-  const cluster = await openPaused(page, BARE);
-  const marks = marksOf(page);
+test('the editor knows an image description, a dropped chart and a custom kind', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+  const cluster = await openPaused(page, ONE_WORKER);
+  const pea = page.getByRole('region', { name: 'Pod (example.org) pea' });
+  const site = page.getByRole('button', { name: 'Site · Ready blog' });
+  const marks = page.locator('.monaco-editor :is(.squiggly-warning, .squiggly-error)');
   const apply = page.getByRole('button', { name: 'Apply', exact: true });
   const openFile = async (path: string): Promise<void> => {
     await page.getByRole('tab', { name: 'Editor', exact: true }).click();
@@ -128,45 +129,42 @@ test('the editor completes and checks an image description, and previews a dropp
     await expect(preview).toContainText('kind: FIXED');
     await expect(marks).toHaveCount(0);
   });
-});
 
-test('a custom kind is accessible in the Apps view, and the editor knows it from its definition on', async ({
-  page,
-}) => {
-  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-  await page.setViewportSize({ width: 1920, height: 1080 });
-  const errors: string[] = [];
-  page.on('pageerror', (error) => errors.push(error.message));
-  const cluster = await openPaused(page, ONE_WORKER);
-  const blog = custom('Site', 'blog', { spec: { copies: 2, colour: 'red' } });
-  await run(cluster, [...DEFINE, ...OPERATE, ODD_POD, blog].join('; '));
-  await passTime(page, 10);
-  await page.getByRole('tab', { name: 'Apps' }).click();
-  await page.getByRole('button', { name: 'Site · Ready blog' }).click();
-  const pea = page.getByRole('region', { name: 'Pod (example.org) pea' });
-  await expect(pea).toBeVisible();
-  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  await expectAccessible(page, 'main');
+  await test.step('it knows a custom kind from its definition on', async () => {
+    const blog = custom('Site', 'blog', { spec: { copies: 2, colour: 'red' } });
+    await page.getByRole('tab', { name: 'Terminal 1' }).click();
+    await pasteLine(page, [...DEFINE, ...OPERATE, ODD_POD, blog].join('; '));
+    await page.getByRole('tab', { name: 'Apps' }).click();
+    await passTimeUntil(site, 5);
+    await expect(pea).toBeVisible();
 
-  const marks = marksOf(page);
-  const head = 'apiVersion: example.org/v1\nkind: Site\nmetadata: { name: shop }\nspec:\n';
-  await page.getByRole('tab', { name: 'Editor', exact: true }).click();
-  await write(page, `${head}  copies: many\n  colour: red\n`);
-  await expect(marks).toHaveCount(1);
-  await expectHover(page, 'colour', 'The colour of the pages.');
-  await expectSuggestions(page, `${head}  colour: `, ['blue', 'red']);
-  await write(page, `${head}  leaves: 1\n`);
-  await expect(marks).toHaveCount(1);
+    const head = 'apiVersion: example.org/v1\nkind: Site\nmetadata: { name: shop }\nspec:\n';
+    await openFile('web.yaml');
+    await write(page, `${head}  copies: many\n  colour: red\n`);
+    await expect(marks).toHaveCount(1);
+    await expectHover(page, 'colour', 'The colour of the pages.');
+    await expectSuggestions(page, `${head}  colour: `, ['blue', 'red']);
+    await write(page, `${head}  leaves: 1\n`);
+    await expect(marks).toHaveCount(1);
 
-  await page.getByRole('slider', { name: 'playhead' }).press('Home');
-  await expect(pea).toHaveCount(0);
-  await expect(marks).toHaveCount(0);
-  await page.getByRole('button', { name: 'Back to now' }).click();
-  await write(
-    page,
-    'apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingWebhookConfiguration\nmetadata: { name: a }\nwebhooks: 5\n',
-  );
-  await expectHover(page, 'webhooks', 'list of webhooks');
-  await expect(marks).toHaveCount(1);
-  expect(errors).toEqual([]);
+    await page.getByRole('slider', { name: 'playhead' }).press('Home');
+    await expect(pea).toHaveCount(0);
+    await expect(marks).toHaveCount(0);
+    await page.getByRole('button', { name: 'Back to now' }).click();
+    await write(
+      page,
+      'apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingWebhookConfiguration\nmetadata: { name: a }\nwebhooks: 5\n',
+    );
+    await expectHover(page, 'webhooks', 'list of webhooks');
+    await expect(marks).toHaveCount(1);
+  });
+
+  await test.step('custom kinds are accessible in the Apps view', async () => {
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await site.click();
+    await expect(pea).toBeVisible();
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+    await expectAccessible(page, 'main');
+  });
+  expect(await page.pageErrors()).toEqual([]);
 });
