@@ -1,5 +1,5 @@
 // The checkout example: faults on Services and arrows by mouse, keyboard and finger, and a followed request.
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type Page } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { boxOf, dropFault, run, type Box } from './cluster-page.ts';
 import { openExample, shopPage, showView } from './example-page.ts';
@@ -28,28 +28,11 @@ function middleOfArrow(page: Page, callee: string): Promise<Box> {
   });
 }
 
-/** With the call to payments already slow, this cuts the call to Redis and powers off a machine. The cards keep their places. */
-async function breakMore(
-  page: Page,
-  drag: (fault: string, name: string, target: Locator) => Promise<void>,
-  places: unknown,
-): Promise<void> {
+/** The cards have kept their places, and the picture is still legible and accessible. */
+async function expectOrderly(page: Page, places: unknown): Promise<void> {
   const main = page.getByRole('main');
-  await passTimeUntil(label(page, 'shop → payments').getByText('times out'), 2);
-  await passTimeUntil(page.locator('[data-call="Visitors → shop"]').getByText('/checkout'));
-  await expect(arrow(page, 'shop → redis')).toHaveAttribute('data-look', 'served');
-  await drag('partition', 'Cut network', label(page, 'shop → redis'));
-  await passTimeUntil(arrow(page, 'shop → redis').and(page.locator('[data-look=silent]')), 2);
-  await drag('power-off', 'Power off', main.getByRole('button', { name: 'worker-2', exact: true }));
-  await passTimeUntil(main.getByText(/\d of 3 down/));
-
-  expect((await faultCommands(page)).slice(-3)).toEqual([
-    SLOW_CALL,
-    'partition deploy/shop -> svc/redis',
-    'power-off worker-2',
-  ]);
   await expect(main.getByRole('button', { name: /^Heal: / })).toHaveCount(3);
-  expect(await placesOf(page)).toEqual(places);
+  await expect.poll(() => placesOf(page)).toEqual(places);
   expect(await illegibleText(page, main)).toEqual([]);
   await expectAccessible(page, 'main');
 }
@@ -57,7 +40,9 @@ async function breakMore(
 test('Services and calls are slowed and cut, and the status line names each cause', async ({ page }) => {
   const cluster = await openExample(page, 'checkout');
   const service = (name: string) => cluster.target(`object:/registry/services/specs/default/${name}`);
-  const upright = page.getByRole('main').locator('[data-form=upright]');
+  const main = page.getByRole('main');
+  const machine = (name: string) => main.getByRole('button', { name, exact: true });
+  const upright = main.locator('[data-form=upright]');
   const payments = label(page, 'shop → payments');
   await expect(page.getByRole('list', { name: 'who calls whom' })).toContainText(
     /shop calls payments: 1 per second, \d+ ms/,
@@ -75,30 +60,7 @@ test('Services and calls are slowed and cut, and the status line names each caus
     await healOnChip(page);
   });
 
-  await test.step('in Calls, by mouse and keyboard', async () => {
-    await showView(page, 'Calls');
-    await expect(payments).toBeVisible();
-    await expect(upright).toHaveCount(0);
-    const places = await placesOf(page);
-    await dropFault(cluster, 'partition', await middleOfArrow(page, 'payments'));
-    await expectCause(page, 'partition deploy/shop -> svc/payments', 'cut');
-    await healOnChip(page);
-
-    await page.getByRole('main').locator('button[data-target="object:/registry/deployments/default/shop"]').press('l');
-    await expect(service('redis')).toHaveAttribute('data-accepts');
-    await expect(async () => {
-      await page.keyboard.press('ArrowDown');
-      await expect(payments).toBeFocused({ timeout: 1 });
-    }).toPass({ intervals: [0] });
-    await expect(page.getByRole('heading', { name: 'Slow network: shop → payments' })).toBeVisible();
-    await page.keyboard.press('Enter');
-    await expectCause(page, SLOW_CALL, '+3 s');
-    await breakMore(page, (fault, _, target) => dropFault(cluster, fault, target, CENTRE), places);
-    await page.getByRole('button', { name: 'Heal all' }).click();
-    await passTime(page, 60);
-  });
-
-  await test.step('on a phone, by finger', async () => {
+  const placesOnPhone = await test.step('on a phone, by finger', async () => {
     await becomePhone(page);
     await showView(page, 'Apps');
     await dragByFinger(page, 'Slow network', service('payments'));
@@ -111,8 +73,48 @@ test('Services and calls are slowed and cut, and the status line names each caus
     await dragByFinger(page, 'Cut network', payments);
     await expectCause(page, 'partition deploy/shop -> svc/payments', 'cut');
     await healOnChip(page);
-    await dragByFinger(page, 'Slow network', payments);
-    await breakMore(page, (_, name, target) => dragByFinger(page, name, target), places);
+    return places;
+  });
+
+  await test.step('in Calls, by mouse and keyboard', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await expect(payments).toBeVisible();
+    await expect(upright).toHaveCount(0);
+    const places = await placesOf(page);
+    await dropFault(cluster, 'partition', await middleOfArrow(page, 'payments'));
+    await expectCause(page, 'partition deploy/shop -> svc/payments', 'cut');
+    await healOnChip(page);
+
+    await main.locator('button[data-target="object:/registry/deployments/default/shop"]').press('l');
+    await expect(service('redis')).toHaveAttribute('data-accepts');
+    await expect(async () => {
+      await page.keyboard.press('ArrowDown');
+      await expect(payments).toBeFocused({ timeout: 1 });
+    }).toPass({ intervals: [0] });
+    await expect(page.getByRole('heading', { name: 'Slow network: shop → payments' })).toBeVisible();
+    await page.keyboard.press('Enter');
+    await expectCause(page, SLOW_CALL, '+3 s');
+    await passTimeUntil(payments.getByText('times out'), 2);
+    await passTimeUntil(page.locator('[data-call="Visitors → shop"]').getByText('/checkout'));
+    await expect(arrow(page, 'shop → redis')).toHaveAttribute('data-look', 'served');
+
+    await dropFault(cluster, 'partition', label(page, 'shop → redis'), CENTRE);
+    await passTimeUntil(arrow(page, 'shop → redis').and(page.locator('[data-look=silent]')), 2);
+    await dropFault(cluster, 'power-off', machine('worker-2'), CENTRE);
+    await passTimeUntil(main.getByText(/\d of 3 down/));
+    expect((await faultCommands(page)).slice(-3)).toEqual([
+      SLOW_CALL,
+      'partition deploy/shop -> svc/redis',
+      'power-off worker-2',
+    ]);
+    await expectOrderly(page, places);
+  });
+
+  await test.step('a phone shows the same faults, and a finger powers off a machine', async () => {
+    await becomePhone(page);
+    await expectOrderly(page, placesOnPhone);
+    await dragByFinger(page, 'Power off', machine('worker-1'));
+    await expect.poll(() => faultCommands(page)).toContain('power-off worker-1');
   });
 });
 
