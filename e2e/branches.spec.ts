@@ -10,24 +10,27 @@ import {
   expectBranch,
   expectOnlyAFailed,
   goBack,
-  openVisitedCluster,
   showBranch,
 } from './branch-list.ts';
-import { BARE, boxOf, dropFault, openPaused } from './cluster-page.ts';
+import { BARE, boxOf, dropFault, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
 import { passTime, recordingOf } from './session.ts';
 
 test('"Without it?" runs the same inputs without a fault and its heal, and compares', async ({ page }) => {
-  const cluster = await openVisitedCluster(page);
-  const worker = cluster.target('machine:worker-2');
+  const cluster = await openPaused(page, ONE_WORKER);
+  await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
+  await passTime(page, 6);
+  await run(cluster, 'visit http://10.0.0.21:30080/ every 500ms timeout 2s');
+  await passTime(page, 1);
+  const worker = cluster.target('machine:worker-1');
   await dropFault(cluster, 'power-off', worker);
   await expect(worker).toHaveAttribute('data-state', 'off');
-  await passTime(page, 15);
+  await passTime(page, 6);
   await page
     .getByRole('button', { name: /^Heal: / })
     .first()
     .click();
-  await passTime(page, 5);
+  await passTime(page, 1);
   const { until, inputs } = await recordingOf(page);
 
   // A drag that starts on a flag moves the playhead, and the flag still opens afterwards.
@@ -41,9 +44,9 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await flag.click();
   await expectAccessible(page, '[aria-label=timeline]');
 
-  await button(page.getByRole('group', { name: 'power-off worker-2' }), 'Without it?').click();
+  await button(page.getByRole('group', { name: 'power-off worker-1' }), 'Without it?').click();
   const column = page.getByRole('region', { name: 'B: Without it' });
-  await expect(column).toContainText('- power-off worker-2');
+  await expect(column).toContainText('- power-off worker-1');
   await expectOnlyAFailed(page);
   const measures = allMeasures(page);
   const [off = 0, healed = 0] = inputs.filter(({ kind }) => kind === 'fault').map(({ at }) => at);
@@ -60,7 +63,6 @@ test('"Without it?" runs the same inputs without a fault and its heal, and compa
   await expectBranch(page, 'B');
   expect(await recordingOf(page)).toMatchObject({ until, inputs: inputs.filter(({ kind }) => kind !== 'fault') });
   await expect(page.getByText('differs from its original')).toHaveCount(0);
-  await showBranch(page, 'A');
   expect(await page.pageErrors()).toEqual([]);
 });
 

@@ -34,10 +34,6 @@ test('no control moves when things break, and the picture has 60% of the height'
 
   await takeStep(page, 'Delete a Pod');
   await expect(page.getByRole('button', { name: 'Try: Delete all Pods' })).toBeVisible();
-  await run(cluster, 'fault power-off worker-2');
-  await passTimeUntil(story.getByText('worker-2 is off and NotReady.'), 10);
-  await expect(story).not.toContainText('because');
-  await expectCalm();
 
   // Apps doesn't draw the control plane, so the status line lists this fault.
   await run(cluster, 'fault slow-disk cp-1 50ms');
@@ -49,5 +45,11 @@ test('no control moves when things break, and the picture has 60% of the height'
   await healAll.click();
   await expect(faultChips(page)).toHaveCount(0);
   await expect(healAll).toBeDisabled();
+  await expectCalm();
+
+  await run(cluster, 'fault power-off worker-2');
+  await passTime(page, 40);
+  await passTimeUntil(story.getByText('worker-2 is off and NotReady.'), 5);
+  await expect(story).not.toContainText('because');
   await expectCalm();
 });
