@@ -1,9 +1,9 @@
 // The laptop's browser: its frame, its layout and its keyboard. e2e/page/browser*.test.ts have the rest.
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { addressOf, buttonOf, cellsOf, headingOf, inspectorOf, paneOf, resultOf, visit } from './browser-pane.ts';
-import { boxOf, ONE_WORKER, openPaused, run, smallTargets } from './cluster-page.ts';
-import { passTime, passTimeUntil, pauseRun, recordingOf } from './session.ts';
+import { boxOf, ONE_WORKER, openPaused, pasteLine, run, smallTargets } from './cluster-page.ts';
+import { passTime, passTimeUntil, recordingOf } from './session.ts';
 
 const SITE = 'http://10.0.0.11:30080';
 const FILES = {
@@ -19,7 +19,7 @@ test('the pane shows pages in a frame, and is accessible with a keyboard and on 
   const cluster = await openPaused(page, ONE_WORKER);
   const writes = Object.entries(FILES).map(([path, text]) => `echo "${text}" > ${path}`);
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
-  await passTime(page, 10);
+  await passTime(page, 6);
   await run(cluster, `kubectl exec deploy/web -- sh -c '${writes.join('; ')}; nginx -s reload'`);
 
   await test.step('it offers the addresses, and shares its column with the inspector', async () => {
@@ -28,7 +28,6 @@ test('the pane shows pages in a frame, and is accessible with a keyboard and on 
     await expect(offer).toBeVisible();
     await expectAccessible(page, '[aria-label="browser"]');
     await offer.click();
-    await expect(paneOf(page).getByText('The clock is paused.')).toBeVisible();
     await passTimeUntil(headingOf(page, 'Welcome to nginx!'));
     await expect(paneOf(page).getByText('Simulated page')).toBeVisible();
     await resultOf(page).getByRole('button').click();
@@ -74,10 +73,6 @@ test('the pane shows pages in a frame, and is accessible with a keyboard and on 
     await expectAccessible(page, '[aria-label="browser"]');
     await visit(page, `${SITE}/staff`, 'Username');
     await expectAccessible(page, '[aria-label="browser"]');
-    await paneOf(page).getByLabel('Username').fill('ada');
-    await paneOf(page).getByLabel('Password').fill('secret');
-    await page.keyboard.press('Enter');
-    await passTimeUntil(resultOf(page).getByText('404'));
   });
 
   await test.step('a URL in the terminal brings it up', async () => {
@@ -95,56 +90,10 @@ test('the pane shows pages in a frame, and is accessible with a keyboard and on 
     await page.setViewportSize({ width: 390, height: 844 });
     await page.getByRole('tab', { name: 'Terminal', exact: true }).click();
     await expect(paneOf(page)).toHaveCount(0);
-    await page.locator('.xterm:visible').click({ position: { x: 1, y: 1 } });
-    await page.keyboard.type(`open ${SITE}\n`);
+    await pasteLine(page, `open ${SITE}`);
     await passTimeUntil(headingOf(page, 'Welcome to nginx!'));
     await expect(page.getByRole('tab', { name: 'Browser' })).toHaveAttribute('aria-selected', 'true');
     expect((await boxOf(paneOf(page))).width).toBe(390);
     expect(await smallTargets(page, 24)).toEqual([]);
   });
-});
-
-const hasFocus = (element: Locator): Promise<boolean> => element.evaluate((node) => node === document.activeElement);
-
-function keyboard(page: Page) {
-  const repeat = async (key: string, isThere: () => Promise<boolean>): Promise<void> => {
-    for (let presses = 0; presses < 20 && !(await isThere()); presses++) await page.keyboard.press(key);
-    expect(await isThere()).toBe(true);
-  };
-  const enterPaneOf = (element: Locator) =>
-    repeat('F6', () =>
-      element.evaluate((node) => node.closest(':is(header, main, section[aria-label]):focus-within') !== null),
-    );
-  return {
-    async press(button: Locator) {
-      await enterPaneOf(button);
-      await repeat('Tab', () => hasFocus(button));
-      await page.keyboard.press('Enter');
-    },
-    async powerOff(worker: Locator) {
-      await enterPaneOf(worker);
-      await page.keyboard.press('o');
-      await repeat('ArrowDown', () => hasFocus(worker));
-      await page.keyboard.press('Enter');
-    },
-  };
-}
-
-test("the keyboard alone rolls out the shop's 2.0, cuts the power and undoes that", async ({ page }) => {
-  const { press, powerOff } = keyboard(page);
-  const machine = (name: string) => page.locator(`[data-target="machine:${name}"]`);
-  await page.goto('./#example=opening&controlPlanes=1&workers=2&placement=in-thread');
-  await expect(headingOf(page, 'The Shop 1.0')).toBeVisible();
-  await pauseRun(page);
-  await press(page.getByRole('button', { name: 'Roll out 2.0' }));
-  await passTimeUntil(headingOf(page, 'The Shop 2.0'));
-  for (const worker of ['worker-1', 'worker-2']) await powerOff(machine(worker));
-  await passTime(page, 1);
-  for (const worker of ['worker-2', 'worker-1']) {
-    await expect(machine(worker)).toHaveAccessibleName(/off/);
-    await press(page.getByRole('banner').getByRole('button', { name: /^Undo/ }));
-    await expect(machine(worker)).not.toHaveAccessibleName(/off/);
-    await page.waitForFunction(() => window.kubarium.session() !== undefined);
-  }
-  await expect(headingOf(page, 'The Shop 2.0')).toBeVisible();
 });

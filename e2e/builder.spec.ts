@@ -5,12 +5,15 @@ import { expectAccessible } from './axe-check.ts';
 import { buildByHand, builderOn } from './builder-page.ts';
 import { choose, closeAllPages, smallTargets } from './cluster-page.ts';
 import { openInFirefox } from './firefox.ts';
+import { pressByKeyboard } from './keyboard.ts';
 import { passTimeUntil, pauseRun, statusOf } from './session.ts';
 import { openWebKit } from './webkit.ts';
 
 test.afterAll(closeAllPages);
 
-test('parts are added by mouse and keyboard, and the tray marks those that fail or crash', async ({ page }) => {
+test('parts are added by mouse and keyboard, one is undone, and the tray marks those that fail or crash', async ({
+  page,
+}) => {
   const { lesson, part, target, open, installed } = builderOn(page);
   const drag = (name: string, host: string) => part(name).dragTo(target(`machine:${host}`));
   await open();
@@ -29,6 +32,8 @@ test('parts are added by mouse and keyboard, and the tray marks those that fail 
   await page.keyboard.press('Enter');
   await expect(part('kube-scheduler')).toBeFocused();
   await installed('kube-scheduler');
+  await pressByKeyboard(page.getByRole('banner').getByRole('button', { name: /^Undo/ }));
+  await expect(part('kube-scheduler')).not.toHaveAttribute('data-state', 'installed');
   expect(lesson.problems).toEqual([]);
 });
 

@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
 import type { Recording } from '../src/sim/session.ts';
+import { ROLL_OUT } from '../src/ui/examples/examples.ts';
 import { boxOf, choose } from './cluster-page.ts';
+import { pressByKeyboard } from './keyboard.ts';
 import { pauseRun, recordingOf } from './session.ts';
 import { visibleWords } from './visible-words.ts';
 
@@ -58,6 +60,10 @@ test('an address without parameters opens a shop with visitors and one invitatio
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(18);
   if (PICTURES !== undefined) await page.screenshot({ path: `${PICTURES}/dialog.png` });
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await pressByKeyboard(page.getByRole('button', { name: 'Roll out 2.0' }));
+  await expect(page.locator('.xterm-rows:visible')).toContainText(ROLL_OUT);
+  for (const component of ['etcd', 'kube-scheduler'])
+    await expect(page.locator(`[data-target$="/${component}"][data-leads="true"]`)).toHaveCount(1);
   await choose(page, 'Empty cluster');
   await expect(line).toHaveCount(0);
   await expect(page.locator('[data-key^="/registry/pods/default/"]')).toHaveCount(0);

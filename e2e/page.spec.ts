@@ -13,18 +13,11 @@ import {
 import { replayInNode } from './replay.ts';
 import { passTime, passTimeUntil, pauseRun, recordingOf, resumeRun, statusOf, workersOf } from './session.ts';
 
-test('a highly available cluster runs in Web Workers, a dragged fault cuts the power, and Heal restores it @quick', async ({
-  page,
-}) => {
-  const cluster = await openCluster(page, '#workers=1&placement=workers');
+test('a cluster runs in Web Workers, a dragged fault cuts the power, and Heal restores it @quick', async ({ page }) => {
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=workers');
   await pauseRun(page);
-  for (const host of ['cp-1', 'cp-2', 'cp-3', 'worker-1'])
+  for (const host of ['cp-1', 'worker-1'])
     await expect(cluster.target(`machine:${host}`)).toHaveAttribute('data-state', 'on');
-  for (const component of ['etcd', 'kube-scheduler']) {
-    const leader = page.locator(`[data-target$="/${component}"][data-leads="true"]`);
-    await passTimeUntil(leader);
-    await expect(leader).toHaveCount(1);
-  }
 
   const machine = cluster.target('machine:worker-1');
   const kubelet = cluster.target('component:worker-1/kubelet');
@@ -43,7 +36,7 @@ test('a highly available cluster runs in Web Workers, a dragged fault cuts the p
   await passTimeUntil(kubelet.and(page.locator('[data-state="running"]')));
   await expect(machine).toHaveAttribute('data-state', 'on');
   expect((await statusOf(page)).placement).toBe('workers');
-  expect((await workersOf(page)).map(({ worker }) => worker).join()).toMatch(/cp-3.*worker-1|worker-1.*cp-3/);
+  expect((await workersOf(page)).map(({ worker }) => worker).join()).toMatch(/cp-1.*worker-1|worker-1.*cp-1/);
   await showPanel(page, 'Checks');
   await expect(page.getByText(/^\d+ checks pass$/)).toBeVisible();
 });
