@@ -2,12 +2,13 @@ import { expect, test, type Page } from '@playwright/test';
 import { FRAME_SCRIPT_HASH } from '../src/ui/browser/page-frame/script-hash.ts';
 import { BARE, booted, choose } from './cluster-page.ts';
 import { serveDist, type Served } from './serve-dist.ts';
-import { passTime, passTimeUntil, pauseRun } from './session.ts';
+import { passTime, passTimeUntil, pauseRun, statusOf } from './session.ts';
 
 const SCRIPT_POLICY = `script-src 'self' ${FRAME_SCRIPT_HASH} 'wasm-unsafe-eval';`;
 
 test.use({ serviceWorkers: 'allow' });
 
+/** exam.spec.ts boots Kubernetes from a folder, so bare machines are enough here. */
 async function expectRunsFromFolder(page: Page, served: Served): Promise<void> {
   const problems: string[] = [];
   const outside: string[] = [];
@@ -18,9 +19,10 @@ async function expectRunsFromFolder(page: Page, served: Served): Promise<void> {
   page.on('request', (request) => {
     if (!request.url().startsWith(served.url) && !/^(data|blob):/.test(request.url())) outside.push(request.url());
   });
-  await page.goto(`${served.url}#controlPlanes=1&workers=0&placement=workers`);
+  await page.goto(`${served.url}#bare=true&controlPlanes=1&workers=0&placement=workers`);
   await booted(page);
   await pauseRun(page);
+  expect(await statusOf(page)).toMatchObject({ placement: 'workers' });
   const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
   expect(policy).toContain(SCRIPT_POLICY);
   expect(policy).not.toContain("'unsafe-eval'");
