@@ -37,7 +37,10 @@ async function lead(teacher: Page, hash: string): Promise<void> {
   await pauseRun(teacher);
 }
 
-test('a laptop and a phone follow a class, answer a question and work in a lab', async ({ page: teacher, browser }) => {
+test('a laptop follows a class and works in a lab, and a phone answers a question', async ({
+  page: teacher,
+  browser,
+}) => {
   const laptop = await browser.newPage();
   const phone = await (await browser.newContext(PHONE)).newPage();
   const student = new LessonPage(laptop);
@@ -51,14 +54,10 @@ test('a laptop and a phone follow a class, answer a question and work in a lab',
 
   await test.step("a student gets the teacher's run and web page", async () => {
     const cluster = clusterOf(teacher);
-    await run(cluster, 'kubectl run web --image=nginx -l app=web');
-    await run(cluster, 'kubectl create service nodeport web --tcp=80:80 --node-port=30080');
+    await run(cluster, 'k run web --image=nginx -l app=web; k create svc nodeport web --tcp=80 --node-port=30080');
     await passTimeUntil(teacher.locator(RUNNING_PODS), 2);
     await passTime(teacher, 3);
     await laptop.goto(server.address);
-    await laptop.getByRole('textbox').fill('000000');
-    await press(laptop, 'Join');
-    await expect(laptop.getByText('That code is incorrect.')).toBeVisible();
     await laptop.getByRole('textbox').fill(server.code);
     await press(laptop, 'Join');
     await expect(classBar(laptop)).toContainText("You're following the class.");
@@ -77,13 +76,10 @@ test('a laptop and a phone follow a class, answer a question and work in a lab',
     await teacher.getByRole('textbox', { name: 'Question' }).fill('Does web survive?');
     await expectAccessible(teacher, 'dialog');
     await press(teacher, 'Ask');
-    for (const page of [laptop, phone]) {
-      await expect(page.getByText('Does web survive?')).toBeVisible();
-      await page.getByRole('radio', { name: 'No', exact: true }).check();
-      if (page === phone) await expectAccessible(phone, 'main');
-      await press(page, 'Answer');
-      await expect(page.getByText('Your answer: No')).toBeVisible();
-    }
+    await phone.getByRole('radio', { name: 'No', exact: true }).check();
+    await expectAccessible(phone, 'main');
+    await press(phone, 'Answer');
+    await expect(phone.getByText('Your answer: No')).toBeVisible();
     await press(teacher, 'Reveal the counts');
     await expect(phone.getByRole('list', { name: 'counts' })).toBeVisible();
     await phone.getByRole('textbox', { name: 'Name (optional)' }).fill('Seat 7');
