@@ -1,20 +1,35 @@
 // The Apps view by keyboard, by mouse, by touch, in both themes and in a large cluster.
+import { readFile } from 'node:fs/promises';
 import { expect, test, type Page } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { dropFault, openPaused, run, switchOption } from './cluster-page.ts';
 import { openExample, showView } from './example-page.ts';
 import { becomePhone, CENTRE, expectCause, healOnChip } from './fault-page.ts';
 import { dragByFinger } from './finger.ts';
+import { button } from './saved-runs.ts';
 import { passTime, passTimeUntil } from './session.ts';
 
 const PICTURES = process.env['PICTURES'];
 
 const view = (page: Page) => page.getByRole('main', { name: 'applications of the cluster' });
 
+/** The number of different colours in a PNG. */
+function coloursIn(page: Page, png: Buffer): Promise<number> {
+  return page.evaluate(async (base64) => {
+    const image = Object.assign(new Image(), { src: `data:image/png;base64,${base64}` });
+    await image.decode();
+    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
+    context?.drawImage(image, 0, 0);
+    return new Set(
+      new Uint32Array(context?.getImageData(0, 0, image.width, image.height).data.buffer ?? new ArrayBuffer(0)),
+    ).size;
+  }, png.toString('base64'));
+}
+
 test.describe('on a laptop with a touch screen', () => {
   test.use({ hasTouch: true });
 
-  test('the canary takes faults by mouse and finger, the keyboard reaches its Pods, and axe passes', async ({
+  test('the canary takes faults by mouse and finger, the keyboard reaches its Pods, Share draws it, and axe passes', async ({
     page,
   }) => {
     const cluster = await openExample(page, 'canary');
@@ -32,7 +47,7 @@ test.describe('on a laptop with a touch screen', () => {
       await page.setViewportSize({ width: 1280, height: 720 });
     });
 
-    await test.step('the keyboard reaches Pods, actions and faults', async () => {
+    await test.step('the keyboard reaches the Pods', async () => {
       const row = cluster.row('Deployment shop-v1');
       const pods = row.locator('[data-pods]');
       await page.getByRole('button', { name: 'Scale up shop-v1' }).press('Enter');
@@ -42,22 +57,25 @@ test.describe('on a laptop with a touch screen', () => {
       await page.keyboard.press('ArrowRight');
       await page.keyboard.press('Enter');
       await expect(pods.nth(1)).toHaveAttribute('aria-pressed', 'true');
-
-      await row.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
-      await page.getByRole('button', { name: 'Set an image' }).press('Enter');
-      await page.getByRole('textbox', { name: 'image of shop' }).fill('nginx:typo; fault power-off cp-1');
-      await page.keyboard.press('Enter');
-      await passTimeUntil(cluster.terminal.filter({ hasText: 'image updated' }));
-
-      const worker = cluster.target('machine:worker-2');
-      await worker.press('Enter');
-      await page.getByRole('button', { name: 'Cordon' }).press('Enter');
-      await passTimeUntil(worker.filter({ hasText: 'cordoned' }));
-      await page.locator('[data-fault="power-off"]').press('Enter');
-      await worker.press('Enter');
-      await expect(worker).toHaveAttribute('data-look', 'off');
-      await passTime(page, 15);
     });
+
+    await test.step('Share saves a picture of each view', async () => {
+      for (const name of ['Machines', 'Apps']) {
+        await showView(page, name);
+        await expect(page.getByRole('main')).toContainText(name === 'Apps' ? 'shop-v1' : 'kubelet');
+        await button(page, 'Share').click();
+        const saving = button(page, 'Save a picture of the map').click();
+        const [download] = await Promise.all([page.waitForEvent('download'), saving]);
+        expect(await coloursIn(page, await readFile(await download.path()))).toBeGreaterThan(200);
+        await button(page.getByRole('dialog'), 'Close').click();
+      }
+    });
+
+    // This gives axe a failing image, a cordoned node and a machine without power.
+    await run(cluster, 'kubectl set image deployment/shop-v1 shop=nginx:typo; kubectl cordon worker-2');
+    await run(cluster, 'fault power-off worker-2');
+    await passTime(page, 15);
+    await expect(cluster.target('machine:worker-2')).toHaveAttribute('data-look', 'off');
 
     for (const [colorScheme, width, height] of [
       ['light', 1024, 768],

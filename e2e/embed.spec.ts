@@ -4,9 +4,8 @@ import { expect, test, type Page } from '@playwright/test';
 import { must } from '../src/lib/assert.ts';
 import { seal } from '../src/lib/sealed-text.ts';
 import { expectAccessible } from './axe-check.ts';
-import { closeAllPages, ONE_WORKER, openPaused, run } from './cluster-page.ts';
+import { BARE, closeAllPages, openPaused } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
-import { passTime } from './session.ts';
 
 const TITLE = 'One "write" & <its> way';
 
@@ -34,39 +33,16 @@ async function show(page: Page, html: string, host = 'localhost') {
 const frameOf = (address: string): string => `<iframe title="a" src="${address}" width="1100" height="620"></iframe>`;
 const send = (page: Page, message: object) => page.evaluate((data) => frames[0]?.postMessage(data, '*'), message);
 
-/** The number of different colours in a PNG. */
-function coloursIn(page: Page, png: Buffer): Promise<number> {
-  return page.evaluate(async (base64) => {
-    const image = Object.assign(new Image(), { src: `data:image/png;base64,${base64}` });
-    await image.decode();
-    const context = new OffscreenCanvas(image.width, image.height).getContext('2d');
-    context?.drawImage(image, 0, 0);
-    return new Set(
-      new Uint32Array(context?.getImageData(0, 0, image.width, image.height).data.buffer ?? new ArrayBuffer(0)),
-    ).size;
-  }, png.toString('base64'));
-}
-
-/** Saves a picture of both views of a new run, and returns the run's iframe. */
+/** Returns the iframe of a new run. */
 async function shareForSlides(page: Page): Promise<string> {
-  const cluster = await openPaused(page, ONE_WORKER);
-  await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
-  await passTime(page, 8);
-  for (const view of ['Apps', 'Machines']) {
-    await page.keyboard.press('Escape');
-    await page.getByRole('tab', { name: view }).click();
-    await expect(page.getByRole('main')).toContainText(view === 'Apps' ? 'web' : 'kubelet');
-    await button(page, 'Share').click();
-    const saving = page.getByRole('button', { name: 'Save a picture of the map' }).click();
-    const [download] = await Promise.all([page.waitForEvent('download'), saving]);
-    expect(await coloursIn(page, await readFile(await download.path()))).toBeGreaterThan(200);
-  }
+  await openPaused(page, BARE);
+  await button(page, 'Share').click();
   await page.getByLabel('Title').fill(TITLE);
   await page.getByRole('button', { name: 'Copy an iframe' }).click();
   return page.getByLabel('HTML for a slide').inputValue();
 }
 
-test('Share gives pictures and a frame, which waits for a click, obeys its deck and stores nothing', async ({
+test('Share gives a frame, which waits for a click, obeys its deck and stores nothing', async ({
   page: author,
   browser,
   baseURL,
