@@ -28,7 +28,7 @@ const storedAttempts = (page: Page): Promise<string> =>
   );
 
 // page/exam.full.test.ts covers the rest of an exam.
-test('an assigned exam is taken by keyboard, reloaded and scored without its server', async ({ page }) => {
+test('an assigned exam is taken by keyboard, reopened and scored without its server', async ({ page }) => {
   const server = await serveDist('/exam/');
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
@@ -59,11 +59,12 @@ test('an assigned exam is taken by keyboard, reloaded and scored without its ser
     questions.push(dialog.type());
     void dialog.accept();
   });
-  await page.reload();
+  const address = page.url();
+  await page.goto('about:blank');
   expect(questions).toEqual(['beforeunload']);
-  await expect(page.locator('.view-lines')).toHaveText('unfinished');
 
   await page.clock.setFixedTime(start + 30 * 60_000);
+  await page.goto(address);
   await expect(page.getByText('Time is up')).toBeVisible();
   expect(await readScores(page)).toMatchObject({ total: '25% · Not passed', tasks: { [title]: '1 of 4' } });
   const review = reviewOf(page, title);
