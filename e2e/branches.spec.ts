@@ -1,5 +1,5 @@
 // Dragging and the accessibility of branches. page/undo.test.ts and page/branches.full.test.ts cover the rest.
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { instant } from '../src/observe/selectors/time-text.ts';
 import { expectAccessible } from './axe-check.ts';
 import {
