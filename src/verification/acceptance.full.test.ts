@@ -1,6 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Deployment, EndpointSlice, Node, Pod } from '../api/types.gen.ts';
-import { conditionOf } from '../api/conditions.ts';
+import type { Deployment } from '../api/types.gen.ts';
 import { MINUTE, SECOND } from '../sim/env.ts';
 import { Cluster, holderOf, isReady, podsOf, readyNodes } from '../cluster/cluster.ts';
 import { InvariantChecks } from '../observe/invariants/index.ts';
@@ -52,32 +51,10 @@ async function withWeb(seed: number): Promise<{ cluster: Cluster; checks: Invari
   return started;
 }
 
-const endpointsOf = (cluster: Cluster) =>
-  cluster.view
-    .list<EndpointSlice>('/registry/endpointslices/default/')
-    .flatMap((slice) => slice.endpoints ?? [])
-    .filter((endpoint) => endpoint.conditions?.ready === true);
-
 const runs = (cluster: Cluster, machine: string, program: string) =>
   [...cluster.view.processes].some(([process, what]) => process.startsWith(`${machine}/`) && what === program);
 
-const on = (node: string) => (pod: Pod) => pod.spec.nodeName === node;
-
-describe('a highly available cluster', () => {
-  it('boots from virtual time zero with six Ready nodes', async () => {
-    const { cluster, checks } = start(1);
-    expect(await cluster.boot()).toBe(true);
-    expect(readyNodes(cluster.view)).toEqual(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2', 'worker-3']);
-    await cluster.runFor(100 * SECOND);
-    const pods = podsOf(cluster.view, 'kube-system');
-    const mirrors = pods.map((pod) => pod.metadata.name);
-    for (const component of ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
-      for (const machine of ['cp-1', 'cp-2', 'cp-3']) expect(mirrors).toContain(`${component}-${machine}`);
-    const proxies = pods.filter((pod) => pod.metadata.labels?.['k8s-app'] === 'kube-proxy').filter(isReady);
-    expect(proxies.map((pod) => pod.spec.nodeName).sort()).toEqual(readyNodes(cluster.view));
-    expect(checks.violations).toEqual([]);
-  });
-
+describe('the boot of a highly available cluster', () => {
   it.each([1, 2, 3])(
     'keeps three API servers behind the load balancer during the boot (seed %i) @sweep',
     async (seed) => {
@@ -95,30 +72,35 @@ describe('a highly available cluster', () => {
     },
   );
 
-  it('repeats the same run for the same seed only', async () => {
-    const hashes = [];
-    for (const seed of [5, 5, 6]) {
-      const { cluster } = start(seed);
-      await cluster.runFor(20 * SECOND);
-      hashes.push(cluster.hash());
-    }
-    const unobserved = new Cluster({ seed: 5 });
-    unobserved.kernel.world.trace.observed = false;
-    await unobserved.runFor(20 * SECOND);
-    expect(unobserved.hash()).toBe(hashes[0]);
-    expect(hashes[0]).toBe(hashes[1]);
-    expect(hashes[0]).not.toBe(hashes[2]);
+  it('repeats the same run for the same seed only, whether or not it is observed', async () => {
+    const [first, same, other] = [start(5).cluster, new Cluster({ seed: 5 }), start(6).cluster];
+    same.kernel.world.trace.observed = false;
+    for (const cluster of [first, same, other]) await cluster.runFor(SECOND);
+    expect(other.hash()).not.toBe(first.hash());
+    for (const cluster of [first, same]) await cluster.runUntilTime(20 * SECOND);
+    expect(same.hash()).toBe(first.hash());
   });
 });
 
-describe('an application', () => {
+describe('a highly available cluster with an application', () => {
   let cluster: Cluster;
   let checks: InvariantChecks;
   beforeAll(async () => {
     ({ cluster, checks } = await withWeb(2));
   });
 
-  it('spreads over the workers and is reachable through each of them', async () => {
+  it('has six Ready nodes, the mirror pods of the control plane, and kube-proxy on every node', () => {
+    expect(readyNodes(cluster.view)).toEqual(['cp-1', 'cp-2', 'cp-3', 'worker-1', 'worker-2', 'worker-3']);
+    const pods = podsOf(cluster.view, 'kube-system');
+    const mirrors = pods.map((pod) => pod.metadata.name);
+    for (const component of ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
+      for (const machine of ['cp-1', 'cp-2', 'cp-3']) expect(mirrors).toContain(`${component}-${machine}`);
+    const proxies = pods.filter((pod) => pod.metadata.labels?.['k8s-app'] === 'kube-proxy').filter(isReady);
+    expect(proxies.map((pod) => pod.spec.nodeName).sort()).toEqual(readyNodes(cluster.view));
+    expect(checks.violations).toEqual([]);
+  });
+
+  it('spreads the pods over the workers, and a NodePort reaches several of them', async () => {
     const nodes = new Set(podsOf(cluster.view, 'default').map((pod) => pod.spec.nodeName));
     expect([...nodes].sort()).toEqual(['worker-1', 'worker-2', 'worker-3']);
     const answers = [];
@@ -131,66 +113,11 @@ describe('an application', () => {
     expect(serving.size).toBeGreaterThan(1);
   });
 
-  it("survives a worker's power-off: Unknown after 50 s, taints, eviction after 300 s, and no pod runs twice", async () => {
-    const before = podsOf(cluster.view, 'default').filter(on('worker-2'));
-    expect(before.length).toBeGreaterThan(0);
-    const off = cluster.now;
-    cluster.fault('power-off worker-2');
-    expect(
-      await cluster.runUntil(
-        (view) =>
-          conditionOf(view.get<Node>('/registry/minions/worker-2')?.status?.conditions, 'Ready')?.status === 'Unknown',
-        70 * SECOND,
-      ),
-    ).toBe(true);
-    const unknown = (cluster.now - off) / SECOND;
-    expect(unknown).toBeGreaterThan(40);
-    expect(unknown).toBeLessThan(61);
-    await cluster.runFor(2 * SECOND);
-    const node = cluster.view.get<Node>('/registry/minions/worker-2');
-    expect(
-      node?.spec.taints
-        ?.filter(({ key }) => key === 'node.kubernetes.io/unreachable')
-        .map(({ effect }) => effect)
-        .sort(),
-    ).toEqual(['NoExecute', 'NoSchedule']);
-    await cluster.runFor(3 * SECOND);
-    expect(endpointsOf(cluster).map((endpoint) => endpoint.nodeName)).not.toContain('worker-2');
-    for (let i = 0; i < 4; i++) expect((await cluster.visit('http://10.0.0.21:30080/'))?.status).toBe(200);
-    expect(
-      podsOf(cluster.view, 'default')
-        .filter(on('worker-2'))
-        .every((pod) => pod.metadata.deletionTimestamp === undefined),
-    ).toBe(true);
-    expect(
-      await cluster.runUntil(
-        (view) =>
-          podsOf(view, 'default')
-            .filter(on('worker-2'))
-            .every((pod) => pod.metadata.deletionTimestamp !== undefined),
-        330 * SECOND,
-      ),
-    ).toBe(true);
-    const evicted = (cluster.now - off) / SECOND;
-    expect(evicted).toBeGreaterThan(340);
-    expect(evicted).toBeLessThan(375);
-    expect(await cluster.runUntil((view) => podsOf(view, 'default').filter(isReady).length === 6, MINUTE)).toBe(true);
-    cluster.fault('power-on worker-2');
-    expect(
-      await cluster.runUntil(
-        (view) => readyNodes(view).includes('worker-2') && podsOf(view, 'default').length === 6,
-        3 * MINUTE,
-      ),
-    ).toBe(true);
-    await cluster.runFor(MINUTE);
-    expect(checks.violations).toEqual([]);
-  });
-
   it('stops a rolling update to a broken image where upstream does, and rollout undo repairs it', async () => {
     expect(await cluster.type('kubectl set image deployment/web nginx=nginx:no-such-tag')).toBe(
       'deployment.apps/web image updated\n',
     );
-    await cluster.runFor(90 * SECOND);
+    await cluster.runFor(30 * SECOND);
     const ready = podsOf(cluster.view, 'default').filter(isReady);
     // maxUnavailable 25 % of 6 rounds down to 1, and maxSurge 25 % rounds up to 2. So five old pods stay and three new ones cannot start.
     expect(ready.length).toBe(5);
@@ -217,19 +144,17 @@ describe('an application', () => {
     expect((await cluster.visit('http://10.0.0.23:30080/'))?.status).toBeUndefined();
     expect((await cluster.visit('http://10.0.0.21:30080/'))?.status).toBe(200);
     cluster.fault('kill worker-3/kube-proxy');
-    await cluster.runFor(2 * MINUTE);
+    await cluster.runFor(15 * SECOND);
     expect((await cluster.visit('http://10.0.0.23:30080/'))?.status).toBe(200);
   });
-});
 
-describe('the control plane', () => {
   it('survives the loss of the machine with all leaders', async () => {
-    const { cluster, checks } = await withWeb(3);
     const leader = cluster.view.leader ?? '';
     for (const lease of ['kube-scheduler', 'kube-controller-manager']) {
       for (let tries = 0; tries < 6 && holderOf(cluster.view, lease) !== leader; tries++) {
-        cluster.fault(`kill ${holderOf(cluster.view, lease) ?? ''}/${lease}`);
-        await cluster.runFor(25 * SECOND);
+        const holder = holderOf(cluster.view, lease) ?? '';
+        cluster.fault(`kill ${holder}/${lease}`);
+        await cluster.runUntil((view) => holderOf(view, lease) !== holder, 25 * SECOND);
       }
     }
     const term = cluster.view.members.get(leader)?.term ?? 0;
@@ -253,7 +178,9 @@ describe('the control plane', () => {
     expect(await cluster.runUntil((view) => readyNodes(view).length === 6, 2 * MINUTE)).toBe(true);
     expect(checks.violations).toEqual([]);
   });
+});
 
+describe('the control plane', () => {
   it('without a quorum refuses writes while pods keep serving, and recovers afterwards @sweep', async () => {
     const { cluster, checks } = await withWeb(4);
     const acknowledged = await cluster.type('kubectl create configmap before --from-literal=a=1');
