@@ -22,16 +22,21 @@ function normalise(text: string): string[] {
   return [...new Set(lines)].filter(Boolean).sort();
 }
 
-async function bootLikeTheRealCluster(): Promise<Cluster> {
-  const cluster = new Cluster({ topology: { controlPlanes: 1, workers: 4, cloud: false } });
+/** The real cluster had four workers. The helpers `pod`, `duo` and `on_worker` use only the first. */
+const needsAllWorkers = (story: string): boolean =>
+  /worker-[2-4]|\b(request|workload|nginx_set|node_rows)\b/.test(story);
+
+async function bootLikeTheRealCluster(workers: number): Promise<Cluster> {
+  const cluster = new Cluster({ topology: { controlPlanes: 1, workers, cloud: false } });
   await cluster.boot();
   await cluster.runFor(5 * SECOND);
   await cluster.type(
-    'for n in 1 2 3 4; do ssh worker-$n "crictl pull busybox:1.36; crictl pull nginx:1.27"; done',
+    `for n in $(seq ${workers}); do ssh worker-$n "crictl pull busybox:1.36; crictl pull nginx:1.27" & done; wait`,
     5 * MINUTE,
   );
   await cluster.save('helpers.sh', readFileSync(`${FOLDER}/helpers.sh`, 'utf8'));
-  await cluster.type('kubectl taint node worker-4 visitors:NoSchedule; . ./helpers.sh');
+  await cluster.type('. ./helpers.sh');
+  if (workers === 4) await cluster.type('kubectl taint node worker-4 visitors:NoSchedule');
   return cluster;
 }
 
@@ -44,8 +49,8 @@ it.each(FILES.filter((file) => !hasFault(file)))('%s gets the answers of the rea
 it.each(FILES.filter(hasFault))('%s gets the answers of the real cluster @sweep', expectRealAnswers);
 
 async function expectRealAnswers(file: string): Promise<void> {
-  const cluster = await bootLikeTheRealCluster();
   const story = storyIn(file);
+  const cluster = await bootLikeTheRealCluster(needsAllWorkers(story) ? 4 : 1);
   const differences: string[] = [];
   for (const [, isQuestion, line = '', ignored, recorded = ''] of story.matchAll(
     /^(\? )?([^#>\n].*)\n(! .*\n)?((?:> .*\n)*)/gm,
