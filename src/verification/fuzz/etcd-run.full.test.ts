@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { etcdPlanOf, runEtcdPlan } from './etcd-run.ts';
+import { notLinearizable, RegisterHistory } from './register-history.ts';
+import { withStaleRead } from './register-history.testing.ts';
 
 const SEEDS = 5;
 const SECONDS = 20;
@@ -38,7 +40,15 @@ it('the same while members are defragmented and a learner comes and goes @sweep'
 it.each([
   [201, 'a vote reaches the disk together with a later term'],
   [266, 'a vote reaches the disk together with a later term'],
-  [369, 'a snapshot takes the place of a log that ended otherwise'],
 ])('seed %i, in which %s', async (seed) => {
   expect((await runEtcdPlan(etcdPlanOf(seed, SECONDS))).violations).toEqual([]);
+});
+
+it('seed 369, in which a snapshot takes the place of a log that ended otherwise, is linearizable until a stale read is planted', async () => {
+  const history = new RegisterHistory();
+  expect((await runEtcdPlan(etcdPlanOf(369, SECONDS), history)).violations).toEqual([]);
+  const operations = history.operations();
+  expect(operations.length).toBeGreaterThanOrEqual(1000);
+  expect(operations.some(({ output, returned }) => output === undefined && returned === Infinity)).toBe(true);
+  expect(notLinearizable(withStaleRead(operations))).toEqual([0]);
 });

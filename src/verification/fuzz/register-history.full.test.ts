@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { must } from '../../lib/assert.ts';
-import { MINUTE, SECOND } from '../../sim/env.ts';
+import { SECOND } from '../../sim/env.ts';
 import { createInThread } from '../../sim/placement/in-thread.ts';
 import { Cluster } from '../../cluster/cluster.ts';
 import { programs } from '../../cluster/programs.ts';
 import { registerClients } from './random-run.ts';
-import { etcdPlanOf, runEtcdPlan } from './etcd-run.ts';
 import { registerClient } from './register-client.ts';
 import { notLinearizable, RegisterHistory, type RegisterOperation } from './register-history.ts';
+import { withStaleRead } from './register-history.testing.ts';
 
 /** Runs five clients while members and API servers are killed, cut off and slowed down. */
 async function faultyHistory(): Promise<RegisterOperation[]> {
@@ -31,30 +30,9 @@ async function faultyHistory(): Promise<RegisterOperation[]> {
     inputs: faults.map(([at, command]) => ({ at: at * SECOND, kind: 'fault', command })),
     onTrace: (events) => history.fold(events),
   });
-  await cluster.runUntilTime(2 * MINUTE);
+  await cluster.runUntilTime(until + 10 * SECOND);
   return history.operations();
 }
-
-/** Replaces the last read of a register with an early result. */
-function withStaleRead(operations: readonly RegisterOperation[]): RegisterOperation[] {
-  const reads = operations.filter(({ key, input, output }) => key === 0 && input.op === 'read' && output !== undefined);
-  reads.sort((a, b) => a.called - b.called);
-  const late = must(reads.at(-1));
-  const early = must(reads.find(({ output }) => output !== '' && output !== late.output));
-  return operations.map((operation) => (operation === late ? { ...operation, output: early.output } : operation));
-}
-
-describe('concurrent clients of etcd', () => {
-  it('have a linearizable history, and the checker finds a planted stale read', { timeout: 300_000 }, async () => {
-    const history = new RegisterHistory();
-    const { violations } = await runEtcdPlan(etcdPlanOf(5, 20), history);
-    expect(violations).toEqual([]);
-    const operations = history.operations();
-    expect(operations.length).toBeGreaterThanOrEqual(1000);
-    expect(operations.some(({ output, returned }) => output === undefined && returned === Infinity)).toBe(true);
-    expect(notLinearizable(withStaleRead(operations))).toEqual([0]);
-  });
-});
 
 describe('concurrent clients of the API', () => {
   it('have a linearizable history, and the checker finds a planted stale read', { timeout: 300_000 }, async () => {
