@@ -11,11 +11,11 @@ it('ends with advice and a saved run, instead of aborting, when a cluster is too
   const bundling =
     "import('./scripts/bundle.mjs').then(({ bundle }) => bundle('src/library/outgrow.testing.ts')).then(console.log)";
   const program = (await node('-e', bundling)).split('\n').at(-1) ?? '';
-  const { tooLarge, outgrown, later, saved } = JSON.parse(await node('--max-old-space-size=192', program));
+  const { tooLarge, outgrown, later, saved } = JSON.parse(await node('--max-old-space-size=128', program));
   expect(tooLarge).toMatch(
-    /5000 workers needs a heap of at least [\d.]+ GB, but Node's limit is 201 MB.*--max-old-space-size=\d{4}/,
+    /5000 workers needs a heap of at least [\d.]+ GB, but Node's limit is 134 MB.*--max-old-space-size=\d{4}/,
   );
-  expect(outgrown).toMatch(/heap is almost full.*--max-old-space-size=512/);
+  expect(outgrown).toMatch(/heap is almost full.*--max-old-space-size=256/);
   expect(later).toBe(outgrown);
   const [, path] = outgrown.split('The run is saved in ');
   expect(readFileSync(path, 'utf8')).toBe(saved);
