@@ -68,18 +68,22 @@ describe('the command kubarium', () => {
     expect(output).toMatch(/exit 1$/);
   });
 
-  it('explains the end of a saved run in text and in JSON, and rejects a damaged file', async () => {
+  it('explains the end of a healthy run and of a broken one, and rejects a damaged file', async () => {
     const branch = 'src/verification/recordings/tested-change.json';
     expect(await kubarium('why', branch)).toMatch(/^Nothing is wrong at the end of the run[^]*\nexit 0$/);
 
     const recording = JSON.parse(readFileSync(branch, 'utf8'));
     const broken = join(root, 'broken.json');
     writeFileSync(broken, JSON.stringify({ ...recording, inputs: recording.inputs.slice(1) }));
-    expect(await kubarium('why', broken)).toMatch(
-      /cannot start[^]*With securityContext.runAsNonRoot.* \(web\.yaml, line 7\)[^]*\n- +runAsNonRoot: true\n[^]*exit 1$/,
-    );
-    const json = JSON.parse((await kubarium('why', broken, '--json')).replace(/exit 1$/, ''));
-    expect(json).toMatchObject({ healthy: false, search: { changes: [{ file: 'web.yaml', line: 7, before: true }] } });
+    const output = await kubarium('why', broken, '--json');
+    expect(output).toMatch(/exit 1$/);
+    const { healthy, summary, explanation, search } = JSON.parse(output.replace(/exit 1$/, ''));
+    expect(healthy).toBe(false);
+    expect([summary, ...explanation].join('\n')).toContain('cannot start');
+    expect(search).toMatchObject({
+      summary: expect.stringMatching(/With securityContext.runAsNonRoot.* \(web\.yaml, line 7\)/),
+      changes: [{ file: 'web.yaml', line: 7, before: true, diff: expect.stringMatching(/^- +runAsNonRoot: true$/m) }],
+    });
 
     writeFileSync(broken, JSON.stringify(recording).slice(0, 200));
     expect(await kubarium('why', broken)).toMatch(/recording[^]*exit 2$/);

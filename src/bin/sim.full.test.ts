@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { replayFile } from './commands/replay.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-sim-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -10,19 +11,26 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const topology = { controlPlanes: 1, workers: 0 };
 const TEXT = JSON.stringify({ format: 'kubarium/1', seed: 7, epoch: 0, until: 5, hash: '', topology, inputs: [] });
 
-function replayed(bytes: Buffer): string {
+function fileWith(bytes: Buffer): string {
   const file = join(folder, 'run.kubarium.json');
   writeFileSync(file, bytes);
-  const words = ['scripts/run.mjs', 'src/bin/sim.ts', '--recording', file];
-  return spawnSync(process.execPath, words, { encoding: 'utf8' }).stdout;
+  return file;
 }
 
 describe('npm run sim -- --recording', () => {
-  it('replays a file with a byte order mark or in UTF-16', () => {
-    const { hash, message } = JSON.parse(replayed(Buffer.from(TEXT)));
+  it('replays a file with a byte order mark or in UTF-16', async () => {
+    const words = ['scripts/run.mjs', 'src/bin/sim.ts', '--recording', fileWith(Buffer.from(TEXT))];
+    const { hash, message } = JSON.parse(spawnSync(process.execPath, words, { encoding: 'utf8' }).stdout);
     expect(hash).toMatch(/^[0-9a-f]+$/);
     expect(message).toMatch(/an older release .* CHANGELOG\.md/);
-    for (const encoding of ['utf8', 'utf16le'] as const)
-      expect(replayed(Buffer.from(`\ufeff${TEXT}\r\n`, encoding))).toContain(hash);
+
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    vi.spyOn(console, 'error').mockReturnValue();
+    onTestFinished(() => void vi.restoreAllMocks());
+    for (const encoding of ['utf8', 'utf16le'] as const) {
+      log.mockClear();
+      await replayFile(fileWith(Buffer.from(`\ufeff${TEXT}\r\n`, encoding)));
+      expect(log).toHaveBeenCalledWith(expect.stringContaining(hash));
+    }
   }, 120_000);
 });

@@ -21,7 +21,7 @@ import { gatewayPkiOf } from '../cluster/provision.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { createInThread } from '../sim/placement/in-thread.ts';
 import { SECOND } from '../sim/env.ts';
-import { Bench, realKubectl } from './clients.testing.ts';
+import { Bench, GO_SETTINGS, realKubectl } from './clients.testing.ts';
 import { HttpsClient } from './https-client.testing.ts';
 import { kubeconfigOf } from './kubeconfig.ts';
 
@@ -207,7 +207,7 @@ const helmPath = [process.env['HELM'] ?? '', join(import.meta.dirname, '..', '..
 
 describe.skipIf(helmPath === undefined)('helm', () => {
   function helm(...args: string[]): Promise<string> {
-    const env = { PATH: process.env['PATH'], HOME: bench.folder, KUBECONFIG: bench.kubeconfig };
+    const env = { PATH: process.env['PATH'], HOME: bench.folder, KUBECONFIG: bench.kubeconfig, ...GO_SETTINGS };
     return new Promise((resolve, reject) => {
       execFile(helmPath ?? '', args, { env, cwd: bench.folder, timeout: 120_000 }, (error, stdout, stderr) =>
         error === null ? resolve(stdout) : reject(new Error(`helm ${args.join(' ')}: ${stdout}${stderr}`)),

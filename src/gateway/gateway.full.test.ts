@@ -1,4 +1,5 @@
-import { connect, type TLSSocket } from 'node:tls';
+import { Agent } from 'node:https';
+import { connect, createSecureContext, type TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { replayRecording } from '../recording/replay.ts';
@@ -125,8 +126,10 @@ describe('who is not let in', () => {
   });
 
   it('a flood is answered, every request of it', async () => {
+    // The connections share one TLS context, so the client parses its keys only once.
+    const agent = new Agent({ secureContext: createSecureContext(bench.client.options) });
     const answers = await Promise.all(
-      Array.from({ length: 300 }, () => bench.client.fetch('/api/v1/namespaces/default')),
+      Array.from({ length: 300 }, () => bench.client.fetch('/api/v1/namespaces/default', { agent })),
     );
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
   });
@@ -224,7 +227,7 @@ describeKubectl('real kubectl', () => {
     expect(await get('/apis/apps/v1/namespaces/default/deployments/made')).toMatchObject({
       spec: { replicas: 0, template: { spec: { containers: [{ name: 'nginx', ports: [{ containerPort: 80 }] }] } } },
     });
-    await bench.kubectl(['delete', 'cm/made', 'secret/made', 'svc/made', 'deploy/made', 'ns/made']);
+    await bench.kubectl(['delete', 'cm/made', 'secret/made', 'svc/made', 'deploy/made']);
   }, 60_000);
 
   it('forwards ports, over WebSocket and over SPDY', async () => {

@@ -1,9 +1,9 @@
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { skipOnWindows } from '../lib/posix.testing.ts';
 import { parseRecording } from '../recording/recording.ts';
 import { HttpsClient } from './https-client.testing.ts';
@@ -11,7 +11,7 @@ import { listenLocally } from './listen.ts';
 import { parseServeOptions } from './serve-options.ts';
 import { startServing } from './serving.ts';
 
-const RUN = ['scripts/run.mjs', 'src/bin/serve.ts'];
+const RUN = ['scripts/kubarium.mjs', 'serve'];
 const SMALL = ['--control-planes', '1', '--workers', '1'];
 const folder = mkdtempSync(join(tmpdir(), 'kubarium-serve-'));
 
@@ -51,10 +51,7 @@ class Serve {
   }
 }
 
-// Bundles the program first, so that the test measures only the program.
-beforeAll(() => void spawnSync(process.execPath, [...RUN, '--none']), 120_000);
-
-describe('npm run serve', () => {
+describe('kubarium serve', () => {
   it('prints a JSON line when the cluster is ready, ends cleanly on SIGTERM and saves its recording', async (context) => {
     skipOnWindows(context, 'file modes and SIGTERM');
     const [kubeconfig, recording] = [join(folder, 'kubeconfig'), join(folder, 'run.kubarium.json')];
@@ -81,29 +78,44 @@ describe('npm run serve', () => {
     expect(parseRecording(saved).inputs.length).toBeGreaterThan(1);
     expect(parseRecording(saved).story?.until).toBeGreaterThan(0);
     expect(saved).not.toContain('abcdef');
-  }, 60_000);
+  });
 
   it('ends at once during the boot', async (context) => {
     skipOnWindows(context, 'SIGTERM');
-    const serve = new Serve('--workers', '200', '--kubeconfig', join(folder, 'early'));
+    const serve = new Serve('--workers', '30', '--kubeconfig', join(folder, 'early'));
     await serve.said('booting');
     serve.child.kill('SIGTERM');
     expect(await serve.ended).toMatchObject({ code: 0, stdout: '' });
-  }, 60_000);
+  });
+});
 
+describe('npm run serve', () => {
   it('reports a port in use before it boots the cluster', async () => {
     const other = createServer();
     const port = await listenLocally(other, 0);
-    const { code, stdout, stderr } = await new Serve(...SMALL, '--port', String(port)).ended;
-    other.close();
-    expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
-    expect(stderr).toContain(`port ${port} is in use: choose another with --port\n`);
-  }, 60_000);
+    const { argv } = process;
+    onTestFinished(() => {
+      process.argv = argv;
+      vi.restoreAllMocks();
+      other.close();
+    });
+    process.argv = ['node', 'serve.ts', ...SMALL, '--port', String(port), '--kubeconfig', join(folder, 'unused')];
+    const stdout = vi.spyOn(console, 'log').mockReturnValue();
+    const stderr = vi.spyOn(console, 'error').mockReturnValue();
+    // The command's signal handlers must not outlive the test.
+    vi.spyOn(process, 'on').mockReturnThis();
+    vi.spyOn(process, 'exit').mockImplementation((code) => {
+      throw new Error(`exit ${code}`);
+    });
+    await expect(import('../bin/serve.ts')).rejects.toThrow('exit 1');
+    expect(stdout).not.toHaveBeenCalled();
+    expect(stderr).toHaveBeenLastCalledWith(`port ${port} is in use: choose another with --port`);
+  });
 });
 
 describe('the clock at speed 1', () => {
   it("catches up with the computer's clock after the run lost time", async () => {
-    const serving = await startServing(parseServeOptions(SMALL));
+    const serving = await startServing(parseServeOptions(['--control-planes', '1', '--workers', '0']));
     const { epoch } = await serving.session.export();
     // The run sees a computer that was busy or asleep for two minutes.
     const later = Date.now() + 120_000;

@@ -12,7 +12,8 @@ const DIAGNOSIS = {
   search: null,
 };
 const PROVEN = { ...DIAGNOSIS, causes: [{ action: 'patch', proven: true }] };
-const REPORT = { ...PROVEN, search: { outcome: 'found', summary: 'Fixed.', notes: [], replays: 2, changes: [] } };
+const CHANGE = { diff: '- port: 81\n+ port: 80\n' };
+const REPORT = { ...PROVEN, search: { outcome: 'found', summary: 'Fixed.', notes: [], replays: 2, changes: [CHANGE] } };
 
 vi.mock('../../library/why.ts', () => ({
   async explainRecording(_: string, { onReplay, onPartial }: ExplainOptions) {
@@ -41,7 +42,7 @@ it('prints each part of the answer as soon as it is known, and logs each step on
     'At the end of the run (10:00):\nDown.\n\nRefused.',
     'Proven cause: patch',
     'stderr: Looking for a change that works (replay 2)',
-    '\nFixed.',
+    `\nFixed.\n\n${CHANGE.diff}`,
   ]);
 });
 
