@@ -3,58 +3,14 @@ import { run, switchOption } from '../cluster-page.ts';
 import { openExample, showView } from '../example-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
 import { expect, test } from './harness/index.ts';
+import { controlReplays } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
-test('a deleted Pod gets a replacement, and the keyboard selects, scales, sets an image and cordons', async ({
-  page,
-}) => {
-  const { pods, press, story, terminal, target } = await openExample(page, 'self-healing');
-  await pods('running').first().click();
-  await press(page.getByRole('group', { name: 'actions' }).getByRole('button', { name: 'Delete' }), 2.5);
-  await expect(terminal).toContainText(/kubectl delete pod shop-/);
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: /^shop-.*, (deleted|Terminating) on/ })).toHaveCount(1);
-  await expect(page.getByRole('button', { name: /^shop-.*, (starting|not Ready) on/ })).toHaveCount(1);
-  await expect(story).toContainText(/replac/);
-  await passTime(page, 20);
-  await expect(page.locator('[data-pods][data-endpoint="live"]')).toHaveCount(3);
+type Example = Awaited<ReturnType<typeof openExample>>;
 
-  await page.getByRole('button', { name: 'Scale up shop' }).press('Enter');
-  await passTimeUntil(pods('running').nth(3));
-  await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=4');
-  await expect(pods('running')).toHaveCount(4);
-
-  // Both views have the same selection.
-  await pods('running').nth(1).press('Enter');
-  const uid = await pods('running').nth(1).getAttribute('data-pods');
-  const title = await page.getByRole('complementary', { name: 'inspector' }).getByRole('heading').first().innerText();
-  await page.getByRole('tab', { name: 'Machines' }).press('Enter');
-  await expect(page.getByRole('heading', { name: title })).toBeVisible();
-  await page.getByRole('tab', { name: 'Apps' }).press('Enter');
-  await expect(page.locator(`[data-pods="${uid}"]`)).toHaveAttribute('aria-pressed', 'true');
-
-  await page.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
-  await page.getByRole('button', { name: 'Set an image' }).press('Enter');
-  await page.getByRole('textbox', { name: 'image of shop' }).fill('nginx:typo; fault power-off cp-1');
-  await page.keyboard.press('Enter');
-  await passTimeUntil(terminal.filter({ hasText: 'image updated' }));
-  await expect(terminal).toContainText(`kubectl set image deployment/shop 'shop=nginx:typo; fault power-off cp-1'`);
-
-  const worker = target('machine:worker-2');
-  await worker.press('Enter');
-  await page.getByRole('button', { name: 'Cordon' }).press('Enter');
-  await passTimeUntil(worker.filter({ hasText: 'cordoned' }));
-  await page.locator('[data-fault="power-off"]').press('Enter');
-  await worker.press('Enter');
-  await expect(worker).toHaveAttribute('data-look', 'off');
-  await passTime(page, 15);
-
-  await switchOption(page, /^Belief/);
-  await expect(worker).toContainText('Ready');
-  await expect(worker).toHaveAttribute('data-look', 'plain');
-});
-
-test('the pile keeps the cost of an outage, explains it, and follows the playhead and Undo', async ({ page }) => {
-  const cluster = await openExample(page, 'self-healing', 'controlPlanes=1&workers=1');
+/** The pile keeps the cost of an outage, explains it, and follows the playhead and Undo. */
+async function checkPile(cluster: Example): Promise<void> {
+  const { page } = cluster;
   const pile = page.getByRole('button', { name: /^Pile of requests/ });
   const dots = pile.locator('span > i[data-harm=failed]');
   await expect(pile).toHaveCount(0);
@@ -91,6 +47,64 @@ test('the pile keeps the cost of an outage, explains it, and follows the playhea
   await pile.click();
   await page.getByRole('menuitem', { name: 'Count from the start of the run' }).click();
   await expect(pile).toHaveAccessibleName('Pile of requests: 20 failed');
+}
+
+/** A deleted Pod gets a replacement, and the keyboard selects, scales, sets an image and cordons. */
+async function checkActions({ page, pods, press, story, terminal, target }: Example): Promise<void> {
+  await pods('running').first().click();
+  await press(page.getByRole('group', { name: 'actions' }).getByRole('button', { name: 'Delete' }), 2.5);
+  await expect(terminal).toContainText(/kubectl delete pod shop-/);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: /^shop-.*, (deleted|Terminating) on/ })).toHaveCount(1);
+  await expect(page.getByRole('button', { name: /^shop-.*, (starting|not Ready) on/ })).toHaveCount(1);
+  await expect(story).toContainText(/replac/);
+  await passTime(page, 20);
+  await expect(page.locator('[data-pods][data-endpoint="live"]')).toHaveCount(3);
+
+  await page.getByRole('button', { name: 'Scale up shop' }).press('Enter');
+  await passTimeUntil(pods('running').nth(3));
+  await expect(terminal).toContainText('kubectl scale deployment/shop --replicas=4');
+  await expect(pods('running')).toHaveCount(4);
+
+  // Both views have the same selection.
+  await pods('running').nth(1).press('Enter');
+  const uid = await pods('running').nth(1).getAttribute('data-pods');
+  const title = await page.getByRole('complementary', { name: 'inspector' }).getByRole('heading').first().innerText();
+  await page.getByRole('tab', { name: 'Machines' }).press('Enter');
+  await expect(page.getByRole('heading', { name: title })).toBeVisible();
+  await page.getByRole('tab', { name: 'Apps' }).press('Enter');
+  await expect(page.locator(`[data-pods="${uid}"]`)).toHaveAttribute('aria-pressed', 'true');
+
+  await page.getByRole('button', { name: /^Deployment ·/ }).press('Enter');
+  await page.getByRole('button', { name: 'Set an image' }).press('Enter');
+  await page.getByRole('textbox', { name: 'image of shop' }).fill('nginx:typo; fault power-off cp-1');
+  await page.keyboard.press('Enter');
+  await passTimeUntil(terminal.filter({ hasText: 'image updated' }));
+  await expect(terminal).toContainText(`kubectl set image deployment/shop 'shop=nginx:typo; fault power-off cp-1'`);
+
+  const worker = target('machine:worker-1');
+  await worker.press('Enter');
+  await page.getByRole('button', { name: 'Cordon' }).press('Enter');
+  await passTimeUntil(worker.filter({ hasText: 'cordoned' }));
+  await page.locator('[data-fault="power-off"]').press('Enter');
+  await worker.press('Enter');
+  await expect(worker).toHaveAttribute('data-look', 'off');
+  await passTime(page, 15);
+
+  await switchOption(page, /^Belief/);
+  await expect(worker).toContainText('Ready');
+  await expect(worker).toHaveAttribute('data-look', 'plain');
+}
+
+test('the pile counts failed requests, and the Apps view acts on Pods, Deployments and nodes', async ({ page }) => {
+  const replays = await controlReplays(page);
+  const example = await openExample(page, 'self-healing', 'controlPlanes=1&workers=1');
+  // Why? would search for a fix by replaying the run.
+  await replays.hold();
+  await checkPile(example);
+  await disableUndo(page);
+  await showView(page, 'Apps');
+  await checkActions(example);
 });
 
 test('an outage counts on in both views after every machine has lost power @sweep', async ({ page }) => {

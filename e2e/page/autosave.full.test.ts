@@ -22,8 +22,10 @@ import {
   terminalOf,
 } from '../saved-runs.ts';
 import { autosavesOf, passTime, recordingOf, resumeRun, statusOf } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, idle, test } from './harness/index.ts';
 import type { Page } from './harness/page.ts';
+import { disableUndo } from './without-undo.ts';
 
 const STILL_PAUSED = 'where you left off. It is still paused.';
 const restingCard = (page: Page) => page.getByRole('region', { name: 'Resting' });
@@ -78,8 +80,8 @@ async function reloadWithoutHub(page: Page): Promise<() => Promise<void>> {
 }
 
 test('a reload keeps the run, the files and the drafts, and tabs keep their own', async ({ page, context }) => {
-  const cluster = await openCluster(page, ONE_WORKER);
-  await run(cluster, 'kubectl create configmap kept; echo first-tab > made.txt');
+  const cluster = await openCluster(page, BARE);
+  await run(cluster, 'ssh worker-1 touch /tmp/kept; echo first-tab > made.txt');
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.getByLabel('file', { exact: true }).selectOption('made.txt');
   await expect(page.locator('.view-lines')).toContainText('first-tab');
@@ -88,11 +90,11 @@ test('a reload keeps the run, the files and the drafts, and tabs keep their own'
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('my-draft')]);
 
   await page.reload();
-  await expect(offerOf(page)).toContainText('last command: kubectl create configmap kept');
+  await expect(offerOf(page)).toContainText('last command: ssh worker-1 touch /tmp/kept');
   await button(page, 'Continue').click();
   await expectMessage(page, 'Your run is back where you left off.');
-  await run(cluster, 'clear; kubectl get configmap kept -o name; cat made.txt');
-  await expect(cluster.terminal).toContainText(/configmap\/kept\s*first-tab/);
+  await run(cluster, 'clear; ssh worker-1 ls /tmp; cat made.txt');
+  await expect(cluster.terminal).toContainText(/kept\s*first-tab/);
   // The user's own run downloads without asking.
   context.route(/^https:/, () => new Response('text of the mock\n'));
   await run(cluster, 'curl https://raw.githubusercontent.com/a/b/main/file');
@@ -159,9 +161,10 @@ test('the page says that the storage is full, and warns before the user leaves',
 });
 
 test('a long run is back before its replay, rests while it is quiet, and keeps its hash', async ({ page, browser }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page);
   await run(cluster, 'kubectl create deployment web --image=nginx; echo my-notes > notes.txt');
-  await passTime(page, 70);
+  // A run gets a picture once it is two minutes long.
+  await page.evaluate(() => window.kubarium.session()?.runUntil(121_000_000));
   await autosaveWithPicture(page);
 
   const startHub = await reloadWithoutHub(page);
@@ -172,6 +175,7 @@ test('a long run is back before its replay, rests while it is quiet, and keeps i
   await expect(page.getByRole('group', { name: 'records pane' })).toContainText('as soon as the replay has finished');
   await pasteLine(page, 'cat notes.txt | tr a-z A-Z');
   await expectMessage(page, 'This will run as soon as');
+  await disableUndo(page);
   await startHub();
   await expectMessage(page, STILL_PAUSED);
   await expect(button(page, 'Run')).toBeVisible();
@@ -187,6 +191,7 @@ test('a long run is back before its replay, rests while it is quiet, and keeps i
   await expect(restingCard(page)).toHaveCount(0);
   await expect.poll(() => statusOf(page)).toMatchObject({ running: true });
   await run(cluster, 'kubectl get pods');
+  await expect(cluster.terminal).toContainText(/web-\S+\s+1\/1\s+Running/);
 
   const recording = JSON.stringify(await recordingOf(page));
   await page.close();

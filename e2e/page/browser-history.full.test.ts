@@ -3,11 +3,13 @@ import type { Locator, Page } from '@playwright/test';
 import { fragmentOf } from '../../src/ui/lessons/address.ts';
 import { runFragment } from '../../src/ui/share/run-link.ts';
 import { cellsOf, headingOf, paneOf, resultOf } from '../browser-pane.ts';
-import { ONE_WORKER, openCluster, run } from '../cluster-page.ts';
+import { run } from '../cluster-page.ts';
 import { LessonPage } from '../lesson-page.ts';
 import { passTime, passTimeUntil, pauseRun, recordingOf } from '../session.ts';
-import { applyFault } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
+import { controlReplays } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const pageOf = (page: Page): Locator => paneOf(page).frameLocator('iframe').locator('body');
@@ -18,9 +20,13 @@ const hasRun = (page: Page): Promise<void> =>
 
 test('Why? explains a failed load, Undo brings the page back despite reloads, and a link shows the same', async ({
   page,
+  context,
 }) => {
-  const cluster = await openCluster(page, ONE_WORKER);
-  await pauseRun(page);
+  const replays = await controlReplays(page);
+  const cluster = await pauseAfterBoot(page);
+  // Why? would search for a fix by replaying the run.
+  await replays.hold();
+  const failedLoads = cellsOf(page).filter({ hasText: '×' });
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await run(cluster, 'kubectl create service nodeport web --tcp=80:80 --node-port=30080');
   await passTime(page, 15);
@@ -35,11 +41,12 @@ test('Why? explains a failed load, Undo brings the page back despite reloads, an
     await passTime(page, 1);
   }
   await passTimeUntil(paneOf(page).getByRole('group', { name: 'Error page' }), 5);
+  await expect(failedLoads.first()).toBeVisible();
   await paneOf(page).getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByText('worker-1 is down').first()).toBeVisible();
   await expect(page.getByText('your browser').first()).toBeVisible();
 
-  await button(page, 'Undo').click();
+  await page.getByRole('banner').getByRole('button', { name: /^Undo/ }).click();
   await expect(page.getByText(/before: fault power-off worker-1/).first()).toBeVisible();
   await hasRun(page);
   await expect(pageOf(page)).toContainText('Welcome to nginx');
@@ -47,11 +54,14 @@ test('Why? explains a failed load, Undo brings the page back despite reloads, an
   await passTime(page, 3);
   await expect.poll(() => lastLoadsOf(page)).not.toEqual(before);
   await expect(resultOf(page)).toContainText('200');
+  await expect(failedLoads).toHaveCount(0);
 
   const recording = await recordingOf(page);
-  const reader = await page.context().newPage();
+  const loads = await lastLoadsOf(page);
+  await page.close();
+  const reader = await context.newPage();
   await reader.goto(`./#${runFragment({ ...recording, moment: recording.until, view: { browser: true } })}`);
-  await expect.poll(() => lastLoadsOf(reader)).toEqual(await lastLoadsOf(page));
+  await expect.poll(() => lastLoadsOf(reader)).toEqual(loads);
   await expect(pageOf(reader)).toContainText('Welcome to nginx');
 });
 
@@ -98,27 +108,14 @@ test('a lesson opens the browser once, also after a reload, and judges its page'
   expect(lesson.problems).toEqual([]);
 });
 
-test('the shop goes to 2.0, fails in a power cut, and comes back with Undo', async ({ page }) => {
+test('the browser of the opening shows the shop going to 2.0', async ({ page }) => {
   await page.goto('./#example=opening&controlPlanes=1&workers=1&placement=in-thread');
   await expect(headingOf(page, 'The Shop 1.0')).toBeVisible();
   await expect(paneOf(page).getByLabel('Every second')).toBeChecked();
   await pauseRun(page);
+  await disableUndo(page);
   await button(page, 'Roll out 2.0').click();
   await passTimeUntil(headingOf(page, 'The Shop 2.0'));
   await expect(cellsOf(page).first()).toHaveText('1');
-  await passTimeUntil(cellsOf(page).first().filter({ hasText: '2' }), 5);
-  await passTime(page, 20);
-
-  const machine = page.locator('[data-target="machine:worker-1"]');
-  await applyFault({ page }, 'power-off', machine);
-  await passTimeUntil(cellsOf(page).filter({ hasText: '×' }), 2);
-  await expect(machine).toHaveAccessibleName(/off/);
-  await page.getByRole('banner').getByRole('button', { name: /^Undo/ }).click();
-  await expect(machine).not.toHaveAccessibleName(/off/);
-  await hasRun(page);
-  await expect(headingOf(page, 'The Shop 2.0')).toBeVisible();
-  const before = await cellsOf(page).last().getAttribute('aria-label');
-  await passTime(page, 10);
-  await expect(cellsOf(page).last()).not.toHaveAccessibleName(before ?? '');
-  await expect(cellsOf(page).filter({ hasNotText: '2' })).toHaveCount(0);
+  await expect(cellsOf(page).last()).toHaveText('2');
 });

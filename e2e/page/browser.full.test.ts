@@ -2,15 +2,22 @@
 import { assignmentText } from '../../src/course/homework/assignment.ts';
 import { seal } from '../../src/lib/sealed-text.ts';
 import { addressOf, buttonOf, cellsOf, headingOf, inspectorOf, paneOf, resultOf, visit } from '../browser-pane.ts';
-import { BARE, ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { BARE, openPaused, run } from '../cluster-page.ts';
 import { press, runCommand, taskReady } from '../exam-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
+import { controlReplays } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
-test('the pane offers addresses, rings the Pod that responded, forwards a port, and tells failures apart', async ({
+test('the pane reaches a Pod through a node port, a port-forward and an Ingress, and tells failures apart', async ({
   page,
 }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const replays = await controlReplays(page);
+  const cluster = await pauseAfterBoot(page);
+  await disableUndo(page);
+  // Why? would search for a fix by replaying the run.
+  await replays.hold();
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await run(cluster, 'kubectl expose deployment web --port=80 --type=NodePort; kubectl rollout status deployment/web');
   // kube-proxy still has to write its rules.
@@ -63,15 +70,13 @@ test('the pane offers addresses, rings the Pod that responded, forwards a port, 
   await expect(cellsOf(page).last()).toHaveText('×');
   await buttonOf(page, 'Why?').click();
   await expect(inspectorOf(page)).toContainText('10.96.0.1');
-});
+  await page.getByRole('button', { name: 'Close the inspector' }).click();
 
-test("an Ingress's button adds a hosts entry, and leads through a certificate and a login", async ({ page }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  // An Ingress's button adds a hosts entry, and leads through a certificate and a login.
   const auth = ['auth-type=basic', 'auth-secret=users'].map(
     (text) => `--annotation nginx.ingress.kubernetes.io/${text}`,
   );
-  await run(cluster, 'kubectl apply -f ingress-nginx-cloud.yaml; kubectl create deployment web --image=nginx');
-  await run(cluster, 'kubectl expose deployment web --port=80');
+  await run(cluster, 'kubectl apply -f ingress-nginx-cloud.yaml');
   await run(cluster, `kubectl create secret generic users --from-literal=auth='ada:{PLAIN}secret'`);
   await passTime(page, 30);
   await run(cluster, `kubectl create ingress web --class=nginx --rule='web.example/*=web:80,tls' ${auth.join(' ')}`);

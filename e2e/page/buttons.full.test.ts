@@ -1,12 +1,15 @@
 // Buttons act on what they show, whatever state the user's shell is in.
 import type { Page } from '@playwright/test';
-import { ONE_WORKER, openPaused, pasteLine, run } from '../cluster-page.ts';
+import { pasteLine, run } from '../cluster-page.ts';
 import { passTimeUntil } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
+import { disableUndo } from './without-undo.ts';
 
 /** Opens a cluster with a Deployment hello in both default and dev. The shell's context uses dev. */
 async function openTwoNamespaces(page: Page) {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page);
+  await disableUndo(page);
   await run(cluster, 'kubectl create ns dev; kubectl create deployment hello --image=nginx');
   await run(
     cluster,
@@ -30,10 +33,10 @@ async function openTwoNamespaces(page: Page) {
   };
 }
 
-test('Apply survives cd and keeps a half-typed line, and Scale up ignores the context and an alias', async ({
-  page,
-}) => {
-  const { cluster, tab, button, printed } = await openTwoNamespaces(page);
+test('buttons act on what they show, whatever the shell is doing', async ({ page }) => {
+  const { cluster, tab, button, action, printed, chooseInDashboard } = await openTwoNamespaces(page);
+
+  // Apply survives cd and keeps a half-typed line.
   await run(cluster, 'mkdir lab2; kubectl create cm other --dry-run=client -o yaml > lab2/web.yaml');
   await run(cluster, 'kubectl create cm shown --dry-run=client -o yaml > web.yaml; cd lab2; clear');
   await page.keyboard.type('echo half');
@@ -46,6 +49,7 @@ test('Apply survives cd and keeps a half-typed line, and Scale up ignores the co
   await expect(cluster.terminal).toContainText(/created.*kubectl apply -f ~\/web.yaml/);
   await page.keyboard.press('Control+c');
 
+  // Scale up ignores the context and an alias.
   await tab('Apps').click();
   const scaleUp = button('Scale up hello').and(page.locator(':not([title*="-n dev"])'));
   await scaleUp.click();
@@ -57,13 +61,8 @@ test('Apply survives cd and keeps a half-typed line, and Scale up ignores the co
   await run(cluster, 'unalias kubectl; kubectl config use-context kubernetes-admin@kubernetes; clear');
   await run(cluster, `kubectl get deploy -A -l app=hello -o jsonpath='{range .items[*]}[{.spec.replicas}]{end}'`);
   await expect(cluster.terminal).toContainText('[3][1]');
-});
 
-test('buttons leave a busy or logged-in terminal alone, and Set image changes one container of the chosen row', async ({
-  page,
-}) => {
-  const { cluster, tab, action, printed, chooseInDashboard } = await openTwoNamespaces(page);
-  await tab('Apps').click();
+  // Buttons leave a logged-in or busy terminal alone.
   await chooseInDashboard('nodes', /worker-1/);
   await action('Shell').click();
   await printed('worker-1:~');
@@ -72,9 +71,10 @@ test('buttons leave a busy or logged-in terminal alone, and Set image changes on
   await expect(tab('Terminal 2')).toHaveAttribute('aria-selected', 'true');
   await pasteLine(page, 'sleep 1000');
   await page.getByRole('button', { name: 'Scale down hello' }).first().click();
-  await printed(/--replicas=1 -n default\s*deployment.apps\/hello scaled/);
+  await printed(/--replicas=3 -n default\s*deployment.apps\/hello scaled/);
   await expect(tab('Terminal 3')).toHaveAttribute('aria-selected', 'true');
 
+  // Set image changes one container of the chosen row.
   const spec = {
     containers: [{ name: 'cache', image: 'redis' }],
     initContainers: [{ name: 'init', image: 'busybox' }],

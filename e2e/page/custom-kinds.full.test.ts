@@ -1,11 +1,14 @@
 // Custom kinds in the dashboard, the Apps view and the inspector. e2e/editor-checks.spec.ts has them in the editor.
 import { custom, DEFINE, ODD_POD, OPERATE } from '../../src/ui/selectors/custom-kinds.testing.ts';
-import { ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { run } from '../cluster-page.ts';
 import { passTime, resumeRun } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
+import { disableUndo } from './without-undo.ts';
 
 test('the dashboard and the Apps view follow a custom kind from its definition to its deletion', async ({ page }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page);
+  await disableUndo(page);
   const tab = (name: string | RegExp) => page.getByRole('tab', { name, exact: true });
   const inspector = page.getByRole('complementary', { name: 'inspector' });
   const dashboard = page.getByRole('region', { name: 'dashboard' });

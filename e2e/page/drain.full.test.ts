@@ -1,10 +1,11 @@
-import { openPaused, pasteLine, run } from '../cluster-page.ts';
+import { openPaused, pasteLine, run, SMALL } from '../cluster-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
 import { applyFault } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
 
 test('Drain runs kubectl beside a busy terminal, and its chip stops it', async ({ page }) => {
-  const cluster = await openPaused(page);
+  const cluster = await pauseAfterBoot(page, SMALL);
   await run(cluster, 'cd /tmp; kubectl create deployment web --image=nginx --replicas=2');
   await run(cluster, 'kubectl create pdb web --selector=app=web --min-available=2; kubectl rollout status deploy web');
   await pasteLine(page, 'sleep 600');

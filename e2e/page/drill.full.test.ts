@@ -2,17 +2,18 @@ import { packChart } from '../../src/cli/helm/chart/archive.ts';
 import { SHOP_CHART } from '../../src/drill/chart/chart.testing.ts';
 import { textToBytes } from '../../src/lib/byte-text.ts';
 import { SAMPLE_SHOP } from '../../src/ui/drill/sample-shop.ts';
-import { choose as chooseInMenu, ONE_WORKER, run } from '../cluster-page.ts';
+import { choose as chooseInMenu, run } from '../cluster-page.ts';
 import { drillOf, WEAK_SHOP } from '../drill-page.ts';
 import { downloadedText } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { controlReplays, openShortRun } from './replays.ts';
+import { controlReplays } from './replays.ts';
 
 const SECRET = 'apiVersion: v1\nkind: Secret\nmetadata: { name: key }\nstringData: { password: hunter2-canary }\n';
 
 test('a drill shows a weakness, proves its cause, fixes it and loses no work', async ({ page }) => {
   const replays = await controlReplays(page);
-  const cluster = await openShortRun(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page);
   const { drill, row, button, heading } = drillOf(page);
   const choose = (files: Record<string, string>) =>
     drill

@@ -1,10 +1,7 @@
 // One clock for several clusters: the terminal, faults, Undo, links and the editor.
 import { readFileSync } from 'node:fs';
-import { programs } from '../../src/cluster/programs.ts';
-import { replayRecording } from '../../src/recording/replay.ts';
-import { createInThread } from '../../src/sim/placement/in-thread.ts';
 import { fragmentOf } from '../../src/ui/lessons/address.ts';
-import { pasteLine } from '../cluster-page.ts';
+import { BARE, openCluster, pasteLine } from '../cluster-page.ts';
 import {
   button,
   clock,
@@ -18,6 +15,7 @@ import {
   verdict,
 } from '../experiment-page.ts';
 import { openInEditor } from '../lesson-page.ts';
+import { expectMessage, openRunFile } from '../saved-runs.ts';
 import { pauseRun, recordingOf } from '../session.ts';
 import { applyFault } from './actions.ts';
 import { expect, test } from './harness/index.ts';
@@ -54,7 +52,7 @@ run 5s
 ~~~
 `;
 
-test('faults and commands reach all clusters, and a column goes on alone', async ({ page }) => {
+test('faults and commands reach all clusters, and a column goes on alone', async ({ page, browser }) => {
   const terminal = page.locator('.xterm-rows');
   await page.goto(`./${fragmentOfExperiment(THREE_VARIANTS)}`);
   await ready(page);
@@ -93,10 +91,11 @@ test('faults and commands reach all clusters, and a column goes on alone', async
   expect(recording.inputs.flatMap((input) => (input.kind === 'fault' ? input.command : []))).toEqual([
     'power-off worker-1',
   ]);
-  expect(await replayRecording(recording, createInThread(programs))).toMatchObject({
-    hash: recording.hash,
-    same: true,
-  });
+  await page.close();
+
+  const { page: reader } = await openCluster(await browser.newPage(), BARE);
+  await openRunFile(reader, JSON.stringify(recording));
+  await expectMessage(reader, 'This is the recorded run, event for event.');
 });
 
 test('a link and a reload bring back the moves and their results', async ({ page, browser }) => {

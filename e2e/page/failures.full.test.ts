@@ -1,5 +1,5 @@
 // Nothing fails in silence, and each part of the page fails alone.
-import { booted, choose, ONE_WORKER, openCluster, pasteLine, run, showPanel } from '../cluster-page.ts';
+import { BARE, booted, choose, ONE_WORKER, openCluster, pasteLine, run, showPanel } from '../cluster-page.ts';
 import { button, expectMessage, openRunFile, terminalOf } from '../saved-runs.ts';
 import { passTime, resumeRun } from '../session.ts';
 import { downloadedText } from './actions.ts';
@@ -140,7 +140,7 @@ test('each panel fails alone and comes back, and the last boundary offers the ru
     'This panel': 'records',
   };
   await breakLabels(page, Object.values(panels));
-  await page.goto(`./${ONE_WORKER}`);
+  await page.goto(`./${BARE}`);
   await expect(failures(page)).toHaveCount(7);
   await booted(page);
   await setBroken(page, 'inspector,checks,Your files');

@@ -1,8 +1,10 @@
 // Faults from the toolbar, its menu, the keyboard and the terminal.
-import { BARE, choose, faultChips, ONE_WORKER, openCluster, openPaused, run, SMALL } from '../cluster-page.ts';
+import { BARE, choose, faultChips, openCluster, run, SMALL } from '../cluster-page.ts';
 import { passTime, passTimeUntil, recordingOf } from '../session.ts';
 import { applyFault } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, idle, test } from './harness/index.ts';
+import { disableUndo } from './without-undo.ts';
 
 test('three common faults come first, and the page remembers that all were opened', async ({ page }) => {
   await page.goto(`./${BARE}`);
@@ -19,8 +21,11 @@ test('three common faults come first, and the page remembers that all were opene
   await expect(items).toHaveCount(3);
 });
 
-test('a clicked fault waits for its target, and a heal says what is still broken', async ({ page }) => {
+test('a clicked fault waits for its target, a heal says what is still broken, and the terminal uses the same words', async ({
+  page,
+}) => {
   const cluster = await openCluster(page, SMALL);
+  await disableUndo(page);
   const [first, second] = [cluster.target('machine:worker-1'), cluster.target('machine:worker-2')];
   const powerOff = page.getByRole('button', { name: 'Power off', exact: true });
   const expectToast = (text: string) => expect(page.getByText(text).first()).toBeVisible();
@@ -63,10 +68,7 @@ test('a clicked fault waits for its target, and a heal says what is still broken
   await applyFault(cluster, 'torn-write', first);
   await expectToast('No etcd runs on worker-1, and nothing else there waits for the disk.');
   await expect(faultChips(page)).toHaveCount(0);
-});
 
-test('the terminal lists the faults in the same words, and the page says what became true', async ({ page }) => {
-  const cluster = await openCluster(page, ONE_WORKER);
   await run(cluster, 'fault');
   // The list is longer than the screen.
   const pages: string[] = [];
@@ -83,11 +85,12 @@ test('the terminal lists the faults in the same words, and the page says what be
   await expect(page.getByRole('menuitem')).toHaveAccessibleDescription('fault pause worker-1/kubelet');
   await page.keyboard.press('Escape');
   await run(cluster, 'fault heal all');
-  await expect(page.getByText('kubelet on worker-1 is running again. Everything is healed.').first()).toBeVisible();
+  await expectToast('kubelet on worker-1 is running again. Everything is healed.');
 });
 
 test('the menu begins with what fits the view, and a chip counts down and changes its fault', async ({ page }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page);
+  await disableUndo(page);
   await run(
     cluster,
     'for a in web api; do kubectl create deploy $a --image nginx; kubectl expose deploy $a --port 80; done; sleep 1',

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { promisify } from 'node:util';
 import { NOTES } from '../class-page.ts';
-import { BARE, booted } from '../cluster-page.ts';
+import { BARE, booted, openCluster } from '../cluster-page.ts';
 import { openTeacherTool } from '../course-page.ts';
 import { press } from '../exam-page.ts';
 import {
@@ -21,6 +21,7 @@ import {
 } from '../homework-page.ts';
 import { LESSON } from '../single-file.ts';
 import { expect, test } from './harness/index.ts';
+import { disableUndo } from './without-undo.ts';
 
 const FIXTURES = 'src/course/homework/fixtures';
 const NOT_STARTED = /^not solved not started/;
@@ -41,9 +42,12 @@ async function handIn(lesson) {
   return path;
 }
 
-/** Each visit is a new tab, so only the browser's storage carries the work over. */
+/**
+ * Each visit is a new tab, so only the browser's storage carries the work over. In an empty tab, the link would boot a cluster behind
+ * its dialog.
+ */
 async function visit(context, link, name) {
-  const page = await context.newPage();
+  const { page } = await openCluster(await context.newPage(), BARE);
   await page.goto(link);
   return startHomework(page, name, STUDENT_IDS[name]);
 }
@@ -55,19 +59,26 @@ async function saveAssignment(page) {
 }
 
 async function solveInTwoVisits(context, link, name) {
-  let lesson = await visit(context, link, name);
-  await openItem(lesson, SHOP);
-  const [, app] = /deployed (\w+)/.exec(await lesson.read());
-  await lesson.type(`kubectl set selector service ${app} app=wrong`);
+  const page = await context.newPage();
+  await page.goto(link);
+  let lesson = await startHomework(page, name, STUDENT_IDS[name]);
+  await openItem(lesson, 'Notes');
+  await lesson.type('touch wrong-name');
   await lesson.press('Show the list');
-  await expect(lesson.page.getByRole('dialog')).toContainText('0 of 1 step');
-  await save(lesson.page, 'Hand in');
-  await expect(lesson.page.getByRole('dialog')).toContainText('Give the file');
-  await lesson.page.close();
+  await expect(page.getByRole('dialog')).toContainText('0 of 1 step');
+  await save(page, 'Hand in');
+  await expect(page.getByRole('dialog')).toContainText('Give the file');
+  await page.close();
 
   lesson = await visit(context, link, name);
-  await openItem(lesson, SHOP, 'Continue');
-  await expect(lesson.terminal).toContainText('app=wrong');
+  await openItem(lesson, 'Notes', 'Continue');
+  await expect(lesson.terminal).toContainText('wrong-name');
+  await lesson.type('touch notes');
+  await lesson.waitFor('reveal');
+  await lesson.press('Show the list');
+  await openItem(lesson, SHOP);
+  await disableUndo(lesson.page);
+  const [, app] = /deployed (\w+)/.exec(await lesson.read());
   await lesson.type(`kubectl set selector service ${app} app=${app}`);
   await lesson.skipToResult();
   await lesson.press('Show the list');
@@ -132,7 +143,7 @@ test('the page and the command grade three students alike, and an edited file do
   await openTeacherTool(page, 'Grade homework');
   await page.getByLabel('Add files').setInputFiles(files);
   await expectGraded(page);
-  const solved = ['40 of 50', /^solved alone/, /^solved alone/, NOT_STARTED, '0 of 1', ''];
+  const solved = ['50 of 50', /^solved alone/, /^solved alone/, /^solved alone/, '0 of 1', ''];
   const row = (name) => gradesOf(page, name);
   await expect(row('Élève A')).toHaveText(solved);
   await expect(row('Student B')).toHaveText(['5 of 50', NOT_STARTED, NOT_STARTED, /^shown/, '', '']);
@@ -148,13 +159,13 @@ test('the page and the command grade three students alike, and an edited file do
   const filled = readFileSync(filledPath, 'utf8');
   expect(filled.trim().split(/\r?\n/)).toEqual([
     'Student,ID,SIS User ID,SIS Login ID,Section,Lab (8)',
-    '"A, Élève",3,703,e@example.org,Section 1,16',
+    '"A, Élève",3,703,e@example.org,Section 1,20',
     '"B, Student",4,704,b@example.org,Section 1,2',
   ]);
   const table = readFileSync(await save(page, 'Download CSV'), 'utf8');
   expect(table).toMatch(/"'=Student C",.*"not solved \(0 of 1 step\)"/);
-  await row('Élève A').nth(1).getByRole('button').click();
-  await expect(page.locator('.xterm-rows:visible')).toContainText('app=wrong');
+  await row('Élève A').nth(3).getByRole('button').click();
+  await expect(page.locator('.xterm-rows:visible')).toContainText('wrong-name');
 
   await press(page, 'Back to the grades');
   await page.getByLabel('Add files').setInputFiles(`${FIXTURES}/hand-in-exam.json`);
@@ -248,12 +259,12 @@ test("a lab sheet's link opens a fresh laptop, and a failed setup leads back to 
   await expect(page.getByRole('dialog')).toContainText('3 files');
 });
 
-test('homework on a cluster that the student creates is graded by replay', async ({ page, context, outputPath }) => {
+test('a lab sheet with goals becomes homework that is graded by replay', async ({ page, context, outputPath }) => {
   await prepareLabSheet(page, outputPath('course'));
   await page.getByLabel('Goals').fill('- The till runs\nready pod/till');
   await press(page, 'Make an assignment');
   await expect(page.getByRole('alert')).toContainText('Error in “- The till runs”');
-  await page.getByLabel('Goals').fill('- The till runs\nrequire pod/till --ready');
+  await page.getByLabel('Goals').fill('- Read the notes\nrequire succeeded "cat course/notes.txt"');
   await press(page, 'Make an assignment');
   const { file, link } = await saveAssignment(page);
   await press(page, 'Close');
@@ -261,8 +272,7 @@ test('homework on a cluster that the student creates is graded by replay', async
   const student = await visit(context, link, 'Ann');
   await student.page.getByRole('listitem').getByRole('button', { name: 'Start' }).click();
   await student.ready();
-  await student.page.evaluate(() => window.kubarium.session().setSpeed(10));
-  await student.type('k3d cluster create && kubectl run till --image=acme/till');
+  await student.type('cat course/notes.txt');
   await student.waitFor('reveal');
   const submission = await handIn(student);
 

@@ -1,13 +1,14 @@
 import { instant } from '../../src/observe/selectors/time-text.ts';
 import { branchCard, branchIds, deleteBranch, expectBranch, showBranch } from '../branch-list.ts';
-import { continueAfterReload, ONE_WORKER, openPaused, run } from '../cluster-page.ts';
+import { continueAfterReload, run } from '../cluster-page.ts';
 import { button } from '../saved-runs.ts';
 import { passTime, recordingOf, statusOf } from '../session.ts';
 import { applyFault } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, idle, test } from './harness/index.ts';
 
 test('Undo takes back a fault and then a command, and the original run survives a reload', async ({ page }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page);
   const worker = cluster.target('machine:worker-1');
   const standby = () => page.evaluate(async () => (await window.kubarium.branches()).state.getState().standby);
   await run(cluster, 'kubectl create deployment web --image=nginx');
