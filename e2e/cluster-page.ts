@@ -1,6 +1,6 @@
 import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { offeredFaults } from '../src/faults/index.ts';
-import { passTime, passTimeToSecond, pauseRun } from './session.ts';
+import { passTime, pauseRun, roundTimeUp } from './session.ts';
 
 /** Actions of a person on the page. */
 /** Squares of the user's running pods. Add-ons have pods, too. */
@@ -45,13 +45,13 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
 /**
  * Opens a cluster whose clock the test owns: only `run`, `passTime` and `passTimeUntil` move it.
  *
- * How far the boot overshoots depends on the machine, so the test starts at 0:15, or on a very slow machine at 1:15. The add-ons are
- * running by then, and the cluster's timers are in a repeatable phase. An example types its commands at varying times, so it pauses at once.
+ * How far the boot overshoots depends on the machine, so the test starts at the next half minute, where the cluster's frequent timers
+ * are in a repeatable phase. An example types its commands at varying times, so it gains nothing from this and pauses at once.
  */
 export async function openPaused(page: Page, hash = SMALL): Promise<ClusterPage> {
   const cluster = await openCluster(page, hash);
   await pauseRun(page);
-  if (!hash.includes('example=')) await passTimeToSecond(page, 15);
+  if (!hash.includes('example=')) await roundTimeUp(page, 30);
   return cluster;
 }
 

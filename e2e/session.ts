@@ -46,10 +46,10 @@ export function passTime(page: Page, seconds: number): Promise<void> {
   }, seconds * 1_000_000);
 }
 
-/** Advances a paused run to the next time that is so many seconds past a whole minute. */
-export async function passTimeToSecond(page: Page, second: number): Promise<void> {
-  const [minute, offset] = [60_000_000, second * 1_000_000];
-  const end = Math.ceil(((await statusOf(page)).now - offset) / minute) * minute + offset;
+/** Advances a paused run to the next multiple of so many seconds. */
+export async function roundTimeUp(page: Page, seconds: number): Promise<void> {
+  const step = seconds * 1_000_000;
+  const end = Math.ceil((await statusOf(page)).now / step) * step;
   await page.evaluate((at) => window.kubarium.session()?.runUntil(at), end);
 }
 
