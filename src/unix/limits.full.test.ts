@@ -23,7 +23,7 @@ describe('commands without end', () => {
     'while :; do : & done',
   ])('stops at a signal: %s', async (script) => {
     const quoted = `'${script.replaceAll("'", "'\\''")}'`;
-    expect(await runScript(`timeout 0.2 sh -c ${quoted} > /dev/null; echo $?`)).toMatchObject({
+    expect(await runScript(`timeout 0.05 sh -c ${quoted} > /dev/null; echo $?`)).toMatchObject({
       out: '124\n',
       err: '',
     });
@@ -46,11 +46,11 @@ describe('commands without end', () => {
     ['grep x /dev/zero', '32 MiB for one text'],
     ['dd if=/dev/urandom of=f bs=1M count=100', '32 MiB for a file of random bytes'],
     ['yes > f', '32 MiB for the contents of a file'],
-    ['yes | head -c 30M > f; for i in $(seq 20); do cp f f$i || break; done', '256 MiB of files'],
+    ["printf '%30000000s' a > f; for i in $(seq 20); do cp f f$i || break; done", '256 MiB of files'],
     ["printf '%999999999s' a", 'one text'],
     ['shuf -i 1-1000000000', 'items'],
     [
-      'mkdir d16; for i in $(seq 15); do mkdir d$i; for l in a b; do ln -s ../d$((i+1)) d$i/$l; done; done; diff -r d1 d1',
+      'mkdir d4; for i in 1 2 3; do mkdir d$i; for l in $(seq 40); do ln -s ../d$((i+1)) d$i/$l; done; done; diff -r d1 d1',
       'files in one tree',
     ],
     [`mkdir -p ${'d/'.repeat(3_000)}`, 'directories in a path'],

@@ -1,12 +1,17 @@
 // The limits, the isolation and the virtual time of JavaScript in a container.
 import { describe, expect, it } from 'vitest';
 import { MEBIBYTE } from '../../../lib/limits.ts';
-import { MAX_SPINS } from './limits.ts';
+import { MAX_SPINS, MAX_TURN_STEPS, STEPS_PER_MICROSECOND } from './limits.ts';
 import { nodeContainer, runContainers, runNode } from './run-node.testing.ts';
 
 const TOO_MANY_STEPS = /^node: Kubarium's limit of \d+ steps of JavaScript without a return to the event loop/;
 const HOARD = 'const all = []; for (let n = 0; n < COUNT; n++) all.push(new Uint8Array(2 ** 20));';
 const hoard = (mebibytes: number): string => HOARD.replace('COUNT', String(mebibytes));
+
+/** Spends 95% of a turn's steps in little real time, because statSync is charged a step for each byte of the file. */
+const NEAR_THE_LIMIT = `require('fs').writeFileSync('large', 'x'.repeat(1e6));
+  while (process.cpuUsage().user < ${(0.95 * MAX_TURN_STEPS) / STEPS_PER_MICROSECOND}) require('fs').statSync('large');
+  console.log('near');`;
 
 describe('a limit ends a program', () => {
   it.each([
@@ -17,17 +22,23 @@ describe('a limit ends a program', () => {
     ['one call of a built-in function', 'Array.prototype.includes.call({ length: 2 ** 53 - 1 }, 1)'],
     ['copies of memory', 'const a = new Uint8Array(2 ** 16); for (;;) a.fill(1)'],
     ['a file that a program requires', 'try { require("./spin") } catch {} finally { console.log("never") }'],
+    ['writes', 'const { writeFileSync } = require("fs"); for (;;) writeFileSync("f", "x".repeat(1000))'],
+  ])('without a pause: %s', async (_, source) => {
+    const files = { 'spin.js': '}); for (;;) Date.now(); (function () {' };
+    const result = await runNode(NEAR_THE_LIMIT + source, { files });
+    expect(result).toEqual({ code: 1, stdout: 'near\n', stderr: expect.stringMatching(TOO_MANY_STEPS) });
+  });
+
+  it.each([
     ['PBKDF2', 'require("crypto").pbkdf2("a", "b", 2e9, 64, "sha512", () => {})'],
     ['scrypt', 'require("crypto").scryptSync("a", "b", 64, { p: 9999 })'],
     ['random bytes', 'require("crypto").randomBytes(2e9)'],
-    ['writes', 'const { writeFileSync } = require("fs"); for (;;) writeFileSync("f", "x".repeat(1000))'],
     [
       'the size of a large file',
       'const fs = require("fs"); fs.writeFileSync("f", "ä".repeat(5e6)); for (;;) fs.statSync("f")',
     ],
-  ])('without a pause: %s', async (_, source) => {
-    const result = await runNode(source, { files: { 'spin.js': '}); for (;;) Date.now(); (function () {' } });
-    expect(result).toEqual({ code: 1, stdout: '', stderr: expect.stringMatching(TOO_MANY_STEPS) });
+  ])('that gives the host too much work: %s', async (_, source) => {
+    expect(await runNode(source)).toEqual({ code: 1, stdout: '', stderr: expect.stringMatching(TOO_MANY_STEPS) });
   });
 
   it('at the same step each time, and its neighbour continues', async () => {
