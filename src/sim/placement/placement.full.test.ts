@@ -24,9 +24,9 @@ async function outcomeOf(sim: Sim): Promise<Outcome> {
   return { hash: sim.hash(), output, trace: JSON.stringify(sim.trace) };
 }
 
-async function play(placement: Placement, list = inputs, seed = 7): Promise<Outcome> {
+async function play(placement: Placement, duration = 4 * SECOND, list = inputs, seed = 7): Promise<Outcome> {
   const sim = createSim({ hosts, programs, seed, placement, inputs: list });
-  await sim.runFor(4 * SECOND);
+  await sim.runFor(duration);
   const outcome = await outcomeOf(sim);
   placement.stop();
   return outcome;
@@ -66,9 +66,11 @@ describe.each(placements)('placement: %s', (_, make) => {
   });
 
   test('gives another run for another seed or input', async () => {
-    expect((await play(make(), inputs, 8)).hash).not.toBe(expected.hash);
+    const duration = 600 * MILLISECOND;
+    const { hash } = await play(make(), duration);
+    expect((await play(make(), duration, inputs, 8)).hash).not.toBe(hash);
     const moved = inputs.map((input, index) => (index === 3 ? { ...input, at: input.at + 1 } : input));
-    expect((await play(make(), moved)).hash).not.toBe(expected.hash);
+    expect((await play(make(), duration, moved)).hash).not.toBe(hash);
   });
 
   test("ends a terminated worker's processes, and the loss replays elsewhere", async () => {

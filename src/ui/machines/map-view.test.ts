@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { expect, it } from 'vitest';
 import { machinesOf } from '../../cluster/machines.ts';
 import { parseTopology } from '../../cluster/topology.ts';
@@ -69,7 +70,8 @@ it('derives pods from what has changed, with the same result as from everything'
   const model = createModel();
   for (const event of history()) {
     foldEvent(model, event);
-    expect(seen(model.world)).toEqual(seen(copyWorld(model.world)));
+    // Over thousands of comparisons, this is much faster than toEqual.
+    deepStrictEqual(seen(model.world), seen(copyWorld(model.world)));
   }
   expect(new Set(podsOf(model.world).map((pod) => pod.shape)).size).toBeGreaterThan(3);
 });
@@ -84,7 +86,7 @@ it('keeps the view of each machine until something changes on it', () => {
     const { view } = viewOf(model.world, machines);
     const changed = [...view].filter(([name, machine]) => machine !== before.get(name)).map(([name]) => name);
     expect(changed.length).toBeLessThan(2);
-    expect(view).toEqual(createMapViewer()(model.world, machines).view);
+    deepStrictEqual(view, createMapViewer()(model.world, machines).view);
     before = view;
   }
 });
