@@ -7,7 +7,7 @@ import { Cluster } from './cluster.ts';
 
 const loads: LoadEndNote[] = [];
 const cluster = new Cluster({
-  topology: { controlPlanes: 1, workers: 2, cloud: true },
+  topology: { controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true },
   onTrace(events) {
     for (const event of events)
       if (event.kind === 'note' && event.note.type === 'browser.loaded') loads.push(event.note);

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { SECOND } from '../sim/env.ts';
 import { Cluster } from './cluster.ts';
 
@@ -122,34 +122,6 @@ describe('kind on an empty laptop', () => {
     expect(await cluster.type('kind create cluster --config bare.yaml --wait 10s')).toContain('Timed out waiting');
   });
 
-  it('serves Ingresses and LoadBalancer Services while cloud-provider-kind runs', async () => {
-    const cluster = await emptyLaptop();
-    await cluster.type('kind create cluster');
-    await cluster.type(WEB);
-    await cluster.type(`kubectl create ingress web --rule='/*=web:80'`);
-    await cluster.type('kubectl expose deployment web --name lb --type LoadBalancer --port 81 --target-port 80');
-    await cluster.type('KUBECONFIG=/absent cloud-provider-kind & sleep 30');
-    const curl = (object: string, port: number): Promise<string> =>
-      cluster.type(`curl -sSm 2 $(kubectl get ${object} -o jsonpath='{.status.loadBalancer.ingress[0].ip}'):${port}`);
-    expect(await curl('ingress/web', 80)).toContain('Welcome to nginx');
-    expect(await curl('service/lb', 81)).toContain('Welcome to nginx');
-    await cluster.type('kill %1; sleep 5');
-    expect(await curl('service/lb', 81)).toContain('curl: (28)');
-    expect(await cluster.type('kubectl get ingressclass')).toContain('No resources found');
-    await cluster.type('cloud-provider-kind & sleep 50');
-    expect(await curl('ingress/web', 80)).toContain('Welcome to nginx');
-  });
-
-  it('lets ingress-nginx publish localhost as the address of an Ingress', async () => {
-    const cluster = await emptyLaptop();
-    await cluster.type(`kind create cluster; kubectl create ingress web --class nginx --rule='/*=web:80'`);
-    await cluster.type(
-      `sed 's/--ingress-class=nginx/--publish-status-address=localhost/' ingress-nginx.yaml > own.yaml`,
-    );
-    await cluster.type('kubectl apply -f own.yaml; sleep 70');
-    expect(await cluster.type('kubectl get ingress web')).toMatch(/^web .* localhost /m);
-  });
-
   it.each([
     ['kind: Cluster', 'unknown apiVersion: \n'],
     [`${HEAD}nodes:\n- roles: worker`, 'line 4: field roles not found in type v1alpha4.Node'],
@@ -171,13 +143,45 @@ describe('kind on an empty laptop', () => {
     expect(output).toMatch(/^ERROR: failed to create cluster: .*\n1\n$/s);
     expect(output).toContain(message);
   });
+});
+
+// The tests continue one run.
+describe('a single node of kind', () => {
+  let cluster: Cluster;
+  beforeAll(async () => void (cluster = await emptyLaptop()));
 
   it('names the settings that have no effect', async () => {
-    const cluster = await emptyLaptop();
     const networking = 'networking: {ipFamily: ipv4, kubeProxyMode: ipvs}';
     await cluster.save('more.yaml', `${HEAD}${networking}\nnodes: [{extraMounts: [{hostPath: /a}]}]`);
     const output = await cluster.type('kind create cluster -q --config more.yaml');
     expect(output.match(/(?<=the setting ")[^"]+/g)).toEqual(['kubeProxyMode: ipvs', 'extraMounts']);
+  });
+
+  it('serves Ingresses and LoadBalancer Services while cloud-provider-kind runs', async () => {
+    await cluster.type(WEB);
+    await cluster.type(`kubectl create ingress web --rule='/*=web:80'`);
+    await cluster.type('kubectl expose deployment web --name lb --type LoadBalancer --port 81 --target-port 80');
+    await cluster.type('KUBECONFIG=/absent cloud-provider-kind & sleep 30');
+    const curl = (object: string, port: number): Promise<string> =>
+      cluster.type(`curl -sSm 2 $(kubectl get ${object} -o jsonpath='{.status.loadBalancer.ingress[0].ip}'):${port}`);
+    expect(await curl('ingress/web', 80)).toContain('Welcome to nginx');
+    expect(await curl('service/lb', 81)).toContain('Welcome to nginx');
+    await cluster.type('kill %1; sleep 5');
+    expect(await curl('service/lb', 81)).toContain('curl: (28)');
+    expect(await cluster.type('kubectl get ingressclass')).toContain('No resources found');
+    await cluster.type('cloud-provider-kind & sleep 50');
+    expect(await curl('ingress/web', 80)).toContain('Welcome to nginx');
+  });
+
+  it('lets ingress-nginx publish localhost as the address of an Ingress', async () => {
+    await cluster.type(
+      `kill $!; kubectl delete ingress web; sleep 5; kubectl create ingress web --class nginx --rule='/*=web:80'`,
+    );
+    await cluster.type(
+      `sed 's/--ingress-class=nginx/--publish-status-address=localhost/' ingress-nginx.yaml > own.yaml`,
+    );
+    await cluster.type('kubectl apply -f own.yaml; sleep 70');
+    expect(await cluster.type('kubectl get ingress web')).toMatch(/^web .* localhost /m);
   });
 });
 

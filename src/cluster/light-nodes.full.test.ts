@@ -40,9 +40,12 @@ it('ends with the same Pods on the same nodes as full nodes, after a power cut a
     await cluster.type('kubectl -n kube-system delete deployments --all --cascade=foreground');
     await cluster.type('kubectl create deployment web --image=nginx --replicas=0');
     await cluster.type('kubectl set resources deployment/web --requests=cpu=900m');
+    const tolerations = [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', tolerationSeconds: 10 }];
+    const patch = JSON.stringify({ spec: { template: { spec: { tolerations } } } });
+    await cluster.type(`kubectl patch deployment/web -p '${patch}'`);
     await cluster.type('kubectl scale deployment/web --replicas=10 && kubectl rollout status deployment/web');
     cluster.fault('power-off worker-1');
-    await cluster.runFor(6.5 * MINUTE);
+    await cluster.runFor(100 * SECOND);
     const afterCut = placement();
     expect(await cluster.type('kubectl drain worker-2 --ignore-daemonsets --delete-emptydir-data')).toContain(
       'drained',

@@ -27,7 +27,7 @@ async function monkey(words: string, seconds: number) {
 }
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 2 });
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false });
   await run.apply(
     workload('Deployment', 'web', podSpec({}), { replicas: 2 }),
     workload('Deployment', 'idle', podSpec({})),

@@ -5,7 +5,7 @@ import { SECOND } from '../sim/env.ts';
 import { describeFault } from '../faults/index.ts';
 import { Cluster } from './cluster.ts';
 
-const TOPOLOGY = { controlPlanes: 1, workers: 2 } as const;
+const TOPOLOGY = { controlPlanes: 1, workers: 2, controlPlaneNodes: false } as const;
 
 let run: Watched;
 const type = (line: string) => run.cluster.type(line);
@@ -188,6 +188,13 @@ test('a resize with a duration sets a new deadline', async () => {
   expect(active()).toEqual([]);
 });
 
+test('a replay in one stretch has the same hash', async () => {
+  const { kernel, now } = run.cluster;
+  const replay = new Cluster({ topology: TOPOLOGY, inputs: kernel.inputs });
+  await replay.runUntilTime(now);
+  expect(replay.hash()).toBe(run.cluster.hash());
+});
+
 test('a leak without a limit grows until the kubelet evicts the Pod', async () => {
   await fault('memory-leak 980Mi/s deploy/redis');
   await wait(7.5);
@@ -197,14 +204,7 @@ test('a leak without a limit grows until the kubelet evicts the Pod', async () =
   expect(await type('kubectl get events --field-selector reason=Evicted')).toContain('low on resource: memory');
 });
 
-test('a replay in one stretch has the same hash', async () => {
-  const { kernel, now } = run.cluster;
-  const replay = new Cluster({ topology: TOPOLOGY, inputs: kernel.inputs });
-  await replay.runUntilTime(now);
-  expect(replay.hash()).toBe(run.cluster.hash());
-});
-
-test.each([
+const REJECTED: readonly (readonly [command: string, message: string | RegExp])[] = [
   [
     'latency 1s deploy/apj',
     'Deployment "apj" not found in namespace "default"; expected one of: api, other, php, redis, web',
@@ -225,7 +225,11 @@ test.each([
   ['kill deploy/web for 5s', 'kill is over at once, so it takes no duration'],
   ['pause deploy/web for ever', /^the time after "for" must be a duration/],
   ['dns-error deploy/web -> deploy/api', /^only Services have DNS names/],
-])('the kernel and the page both reject %s', (command, message) => {
-  expect(() => check(command)).toThrow(message);
-  expect(() => describeFault(command, sceneOf(run.model.world))).toThrow(message);
+];
+
+test('the kernel and the page reject the same commands', () => {
+  for (const [command, message] of REJECTED) {
+    expect.soft(() => check(command), command).toThrow(message);
+    expect.soft(() => describeFault(command, sceneOf(run.model.world)), command).toThrow(message);
+  }
 });

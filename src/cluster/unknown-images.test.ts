@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { SECOND } from '../sim/env.ts';
 import { Cluster } from './cluster.ts';
 
-const cluster = new Cluster({ topology: { controlPlanes: 1, workers: 1 } });
+const cluster = new Cluster({ topology: { controlPlanes: 1, workers: 1, controlPlaneNodes: false } });
 const hintedIn = (output: string) => [...output.matchAll(/run: stand-in (\S+)$/gm)].map(([, image]) => image);
 
 beforeAll(() => cluster.boot());

@@ -30,7 +30,7 @@ async function expectCause(command: string, text: RegExp, seconds?: number): Pro
 }
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
   await run.type(
     'docker push storefront/images/shop-1.1.yaml; docker push storefront/images/payments-1.0.yaml',
     'kubectl apply -f storefront/checkout.yaml',
@@ -168,10 +168,10 @@ it('leads from an autoscaler back to Slow CPU', async () => {
 it('leads from an eviction and from memory pressure back to the leak', async () => {
   await run.type('visit stop');
   // The leak slows down near the end, so that the kubelet acts before the OOM killer does.
-  await inject('memory-leak 200Mi/s pod/client');
-  await wait(34);
+  await inject('memory-leak 1000Mi/s pod/client');
+  await wait(7);
   await inject(`resize ${[...run.model.world.faults.keys()].join()} 5Mi/s`);
-  expect((await run.until(/MemoryPressure/, 120)).origin?.command).toBe('memory-leak 200Mi/s pod/client');
+  expect((await run.until(/MemoryPressure/, 120)).origin?.command).toBe('memory-leak 1000Mi/s pod/client');
   await wait(2);
-  expect(asked(run, 'pod client')).toMatchObject({ bad: true, origin: { command: 'memory-leak 200Mi/s pod/client' } });
+  expect(asked(run, 'pod client')).toMatchObject({ bad: true, origin: { command: 'memory-leak 1000Mi/s pod/client' } });
 });

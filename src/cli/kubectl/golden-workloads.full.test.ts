@@ -23,7 +23,7 @@ describe('kubectl', () => {
   let kinds: ServedKinds;
 
   beforeAll(async () => {
-    replay.pause = SECOND;
+    replay.pause = SECOND / 2;
     expect(await replay.cluster.boot()).toBe(true);
     kinds = await kindsOf(replay);
   }, 120_000);

@@ -37,7 +37,7 @@ const configure = (node: string, directive: string) =>
   );
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
   await run.apply(workload('Deployment', 'site', podSpec({}), { replicas: 2 }));
   await run.type(
     'kubectl create service nodeport site --tcp=80 --node-port=30080',

@@ -239,7 +239,7 @@ const OUTAGES: Readonly<Record<string, Outage>> = {
 let run: Watched;
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: false });
+  run = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: false });
   const enter = (name: string) =>
     run.type(`kubectl create namespace ${name}; kubectl config set-context --current --namespace=${name}`);
   await enter('stuck');
@@ -275,6 +275,7 @@ test('a kubelet that fails to start leads to the edit of the file in its log, no
 });
 
 test("a Pending Pod leads to the scheduler's log, and to a file that its container doesn't mount", async () => {
+  run = await Watched.boot({ controlPlanes: 1, workers: 0 });
   const flag = 's#    - kube-scheduler#&\\n    - --config=/root/scheduler.yaml#';
   await run.type(
     `ssh cp-1 "touch /root/scheduler.yaml; sed -i '${flag}' /etc/kubernetes/manifests/kube-scheduler.yaml"`,

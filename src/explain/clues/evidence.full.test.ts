@@ -1,4 +1,4 @@
-// Outages whose obvious suspect is innocent, or whose evidence is kept by another component. The tests continue one run.
+// Outages whose obvious suspect is innocent, or whose evidence is kept by another component. All but the last test continue one run.
 import { beforeAll, expect, test } from 'vitest';
 import type { Target } from '../../observe/model/target.ts';
 import { objectOf } from '../../observe/store/stored.ts';
@@ -8,7 +8,7 @@ import { asked } from '../questions/asked.testing.ts';
 let run: Watched;
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 1, cloud: true });
+  run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false, cloud: true });
 });
 
 function why(about: Target | undefined, question?: string): string {
@@ -263,6 +263,7 @@ test('a denied command names the limit of the rule that nearly fits', async () =
 });
 
 test('an API server that has lost its encryption key is blamed instead of the kubelets', async () => {
+  run = await Watched.boot({ controlPlanes: 1, workers: 1 });
   const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
   const providers = [{ aescbc: { keys: [{ name: 'k1', secret: btoa('k'.repeat(32)) }] } }, { identity: {} }];
   const resources = [{ resources: ['configmaps'], providers }];
@@ -271,7 +272,7 @@ test('an API server that has lost its encryption key is blamed instead of the ku
   await run.type(
     'scp keys.json cp-1:/etc/kubernetes/pki/',
     `ssh cp-1 "sed -i 's|    - kube-apiserver|&\\n    - --encryption-provider-config=/etc/kubernetes/pki/keys.json|' ${manifest}"`,
-    'sleep 60; kubectl create configmap sealed',
+    'sleep 40; kubectl create configmap sealed',
     `ssh cp-1 sed -i /encryption-provider/d ${manifest}`,
   );
   const { subject } = await run.until(/^The API server on cp-1 is running but isn't ready, so kubectl fails/, 60);

@@ -1,7 +1,7 @@
 // A command that can't connect, isn't trusted or isn't authorized. The tests continue one run.
 import { beforeAll, expect, test } from 'vitest';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
-import { SECOND } from '../../sim/env.ts';
+import { SECOND, type Micros } from '../../sim/env.ts';
 import { historyAt } from '../../ui/stores/past.ts';
 import { worldAt } from '../../ui/stores/journal.ts';
 import { freshAt, headlineOf } from '../headline/index.ts';
@@ -9,6 +9,7 @@ import { Watched } from '../headline/watched.testing.ts';
 import { asked } from '../questions/asked.testing.ts';
 
 let run: Watched;
+let tokenIssuedAt: Micros;
 
 beforeAll(async () => {
   run = await Watched.boot({ controlPlanes: 1, workers: 1, cloud: false });
@@ -16,7 +17,10 @@ beforeAll(async () => {
     'kubectl run web --image=nginx --expose --port=80; kubectl run client --image=curlimages/curl -- sleep 1d',
     'kubectl -n kube-public create service externalname db --external-name=example.com',
     'kubectl create role reader --verb=get --resource=pods; kubectl create rolebinding reader --role=reader --group=dev',
+    // It ages during the other tests.
+    'kubectl create sa brief; BRIEF=$(kubectl create token brief --duration=10m)',
   );
+  tokenIssuedAt = run.cluster.now;
   await run.until(/^All is well.* 2 Ready Pods/, 60);
 });
 
@@ -107,10 +111,9 @@ test.each([
   ['', 'kubectl delete sa ci; kubectl create sa ci', /service account UID \(.+\) does not match claim/],
   ['--bound-object-kind=Secret --bound-object-name=ci', 'kubectl delete secret ci', /token has been invalidated/],
   ['--audience=vault', 'true', /token audiences \["vault"\] is invalid/],
-  ['--duration=10m', 'sleep 670', /token has expired/],
 ])('a token created with "%s" is rejected after %s, with the reason', async (flags, change, reason) => {
   const create = `kubectl create sa ci; kubectl create secret generic ci; TOKEN=$(kubectl create token ci ${flags})`;
-  await run.cluster.type(`${create}; ${change}; kubectl config set-credentials ci --token=$TOKEN`, 700 * SECOND);
+  await run.cluster.type(`${create}; ${change}; kubectl config set-credentials ci --token=$TOKEN`);
   expect(await explained('kubectl --user=ci get pods')).toMatch(reason);
   expect(await explained('kubectl get pods')).toMatch(WELL);
 });
@@ -125,6 +128,13 @@ test.each([
   await run.type(`cp /tmp/${file} .`, 'exit');
   expect(origin?.command).toBe(line);
   await run.until(WELL, 120);
+});
+
+test('an expired token is rejected, with the reason', async () => {
+  await run.cluster.runUntilTime(Math.max(run.cluster.now, tokenIssuedAt + 670 * SECOND));
+  await run.type('kubectl config set-credentials brief --token=$BRIEF');
+  expect(await explained('kubectl --user=brief get pods')).toMatch(/token has expired/);
+  expect(await explained('kubectl get pods')).toMatch(WELL);
 });
 
 test('a line at the prompt of a machine is explained too', async () => {

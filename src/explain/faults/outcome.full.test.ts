@@ -6,7 +6,7 @@ import { podSpec, Watched, workload } from '../headline/watched.testing.ts';
 import { outcomeOfFaults } from './outcome.ts';
 
 it('answers whether the visitors noticed, whatever the fault and whether or not it is healed', async () => {
-  const watched = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+  const watched = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
   const { cluster, model } = watched;
   await watched.apply(workload('Deployment', 'shop', podSpec({}, {}, 40), { replicas: 4 }));
   await watched.type('kubectl expose deployment shop --port=80 --type=LoadBalancer');

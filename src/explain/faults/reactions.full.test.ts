@@ -173,7 +173,7 @@ describe('the cluster reacts as predicted', () => {
   });
 
   it('to a lost worker with pods of every kind', async () => {
-    const run = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+    const run = await Watched.boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
     const { view } = run.cluster;
     const sleeper = podSpec({ image: 'busybox', command: ['sleep', '3600'] }, { restartPolicy: 'Never' }, 20);
     const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
@@ -243,19 +243,20 @@ describe('the cluster reacts as predicted', () => {
     expect(predicted(run, 'pause cp-1/kube-apiserver')).toEqual([{ kind: 'api-lost' }]);
   });
 
-  it.each(['Always', 'Never'])('to a killed container of a pod with the restart policy %s', async (restartPolicy) => {
-    const run = await Watched.boot({ controlPlanes: 1, workers: 1 });
+  it('to killed containers of pods with the restart policies Always and Never', async () => {
+    const run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false });
     const { view } = run.cluster;
-    await run.apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'one' }, spec: podSpec({}, { restartPolicy }) });
-    await run.until(/1 Ready Pod/);
-    const running = (): string[] =>
+    await run.type('kubectl run always --image=nginx', 'kubectl run never --image=nginx --restart=Never');
+    await run.until(/2 Ready Pods/);
+    const running = (name: string): string[] =>
       [...view.containers.values()].flatMap(({ pod, state, id }) =>
-        pod === 'default/one' && state === 'running' ? [id] : [],
+        pod === `default/${name}` && state === 'running' ? [id] : [],
       );
-    const process = `worker-1/${must(running()[0])}`;
-    const restarts = restartOf(run.model.world, process).startsWith('The kubelet restarts it');
-    run.cluster.fault(`kill ${process}`);
+    const processes = ['always', 'never'].map((name) => `worker-1/${must(running(name)[0])}`);
+    const restarts = processes.map((id) => restartOf(run.model.world, id).startsWith('The kubelet restarts it'));
+    expect(restarts).toEqual([true, false]);
+    for (const id of processes) run.cluster.fault(`kill ${id}`);
     await run.cluster.runFor(15 * SECOND);
-    expect([restarts, running().length === 1]).toEqual([restartPolicy === 'Always', restartPolicy === 'Always']);
+    expect([running('always').length, running('never').length]).toEqual([1, 0]);
   });
 });

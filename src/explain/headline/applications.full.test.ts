@@ -10,10 +10,10 @@ describe('the headline of applications', () => {
   const count = (kind: string): number => run.model.history.notices.items.filter((one) => one.kind === kind).length;
 
   beforeAll(async () => {
-    run = await Watched.boot({ controlPlanes: 1, workers: 1, cloud: true });
+    run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false, cloud: true });
     const readinessProbe = { httpGet: { path: '/index.html', port: 80 }, periodSeconds: 1 };
     await run.apply(workload('Deployment', 'shop', podSpec({ image: 'nginx:1.27', readinessProbe }), { replicas: 3 }));
-    await run.until(/^All is well\. The cluster has 2 nodes and 3 Ready Pods\.$/);
+    await run.until(/^All is well\. The cluster has 1 node and 3 Ready Pods\.$/);
   }, 120_000);
 
   it('tells that a load balancer gets its address', async () => {

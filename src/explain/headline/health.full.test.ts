@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_EPOCH } from '../../cluster/cluster.ts';
+import type { Topology } from '../../cluster/topology.ts';
 import { MINUTE, SECOND } from '../../sim/env.ts';
 import { explain } from '../questions/index.ts';
 import { causeOf, sentences } from './headline.ts';
@@ -125,8 +126,8 @@ const OUTAGES: Record<string, [lines: string[], says: RegExp, cure?: string]> = 
   ],
 };
 
-async function after(lines: string[]) {
-  const watched = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true });
+async function after(lines: string[], topology: Partial<Topology> = {}) {
+  const watched = await Watched.boot({ controlPlanes: 1, workers: 2, cloud: true, ...topology });
   for (const line of lines) await watched.cluster.type(line, 10 * MINUTE);
   return watched;
 }
@@ -147,14 +148,17 @@ it.each(Object.entries(OUTAGES))('the status line keeps reporting %s @sweep', as
 
 it('blames an apply that resets the replicas of an autoscaled Deployment', async () => {
   const php = podSpec({ image: 'registry.k8s.io/hpa-example', resources: { limits: { cpu: '200m' } } });
-  const watched = await after([
-    ...apply(workload('Deployment', 'php', php, { replicas: 1 })),
-    'kubectl expose deployment php --port=80 --type=LoadBalancer; kubectl autoscale deployment php --min=5 --max=8 --cpu=80%; sleep 80',
-    'visit http://203.0.113.100/ every 80ms',
-    'sleep 41',
-    'kubectl apply -f it.json',
-    'sleep 5',
-  ]);
+  const watched = await after(
+    [
+      ...apply(workload('Deployment', 'php', php, { replicas: 1 })),
+      'kubectl expose deployment php --port=80 --type=LoadBalancer; kubectl autoscale deployment php --min=5 --max=8 --cpu=80%; sleep 80',
+      'visit http://203.0.113.100/ every 80ms',
+      'sleep 41',
+      'kubectl apply -f it.json',
+      'sleep 5',
+    ],
+    { workers: 1, controlPlaneNodes: false },
+  );
   for (let second = 0; second < 15; second++) {
     const { headline } = watched;
     // The autoscaler's own news has no cause.

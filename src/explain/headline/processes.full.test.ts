@@ -8,7 +8,10 @@ import { asked, podsOfApp } from '../questions/asked.testing.ts';
 import { podSpec, Watched } from './watched.testing.ts';
 
 let run: Watched;
-beforeAll(async () => void (run = await Watched.boot({ controlPlanes: 1, workers: 1 })), 60_000);
+beforeAll(
+  async () => void (run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false })),
+  60_000,
+);
 
 const pod = () => must(podsOfApp(run, 'site')[0]);
 const sandbox = () => must(run.model.world.sandboxes.get(pod().metadata.uid));

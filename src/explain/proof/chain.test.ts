@@ -9,7 +9,7 @@ import { provedChain, stepsBehind } from './chain.ts';
 import { reportOf } from './report.ts';
 
 test('the chain of a proof leads from each needed action to the effect', async () => {
-  const run = await Watched.boot({ controlPlanes: 1, workers: 1 });
+  const run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false });
   const { cluster, model } = run;
   const [cordon, remove] = ['kubectl cordon worker-1', 'kubectl delete pod -l app=web'];
   await run.type(CREATE, EXPOSE, 'sleep 8', VISIT, cordon, 'kubectl taint node worker-1 a=b:PreferNoSchedule', remove);

@@ -6,7 +6,7 @@ import { asked } from './asked.testing.ts';
 let run: Watched;
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 1 });
+  run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false });
   await run.type('kubectl apply -f webhook.yaml', 'kubectl -n guard rollout status deployment guard', 'sleep 5');
 }, 120_000);
 

@@ -47,7 +47,9 @@ beforeAll(async () => {
   await cluster.boot();
   const storefront = samplesFor('1.35')['storefront/self-healing.yaml'] ?? '';
   const nginx = storefront.replace('registry.example.com/shop:1.0', 'nginx:1.27').replace('/healthz', '/');
-  await cluster.save('shop.yaml', nginx.replace('replicas: 3', 'replicas: 4'));
+  const tolerations = 'tolerations: [{ key: node.kubernetes.io/unreachable, effect: NoExecute, tolerationSeconds: 5 }]';
+  const impatient = nginx.replace(/^( +)containers:/m, `$1${tolerations}\n$&`);
+  await cluster.save('shop.yaml', impatient.replace('replicas: 3', 'replicas: 4'));
   await type(25, 'kubectl apply -f shop.yaml');
 });
 
@@ -181,7 +183,8 @@ it('marks endpoints on a dead machine, which the scheduler still believes to run
 it('marks the replacements of lost pods as new, and says why the lost ones stay', async () => {
   const lost = podsOfRow(row('shop')).filter(({ node }) => node === 'worker-2');
   // A cordon and a taint keep the pods Pending. They are new all the same.
-  await cluster.runFor(8 * MINUTE);
+  await type(0, 'visit stop all');
+  await cluster.runFor(2.5 * MINUTE);
   const pods = podsOfRow(row('shop'));
   expect(pods.filter(({ isNew }) => isNew).map(({ node }) => node)).toEqual(lost.map(() => ''));
   expect(pods.flatMap(({ waits }) => waits ?? [])).toEqual(

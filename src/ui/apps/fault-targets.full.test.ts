@@ -47,7 +47,7 @@ async function marksAfter(command: string) {
 }
 
 beforeAll(async () => {
-  run = await Watched.boot({ controlPlanes: 1, workers: 1 });
+  run = await Watched.boot({ controlPlanes: 1, workers: 1, controlPlaneNodes: false });
   await run.apply(
     workload('Deployment', 'api', podSpec({ resources: { limits: { memory: '128Mi' } } }), { replicas: 2 }),
   );

@@ -13,7 +13,7 @@ import { appsOf } from './apps.ts';
 import { travelsOf } from './travels.ts';
 
 /** One cluster, to which things happen one after another. */
-const topology = parseTopology({ controlPlanes: 1, workers: 1, cloud: true });
+const topology = parseTopology({ controlPlanes: 1, workers: 1, controlPlaneNodes: false, cloud: true });
 const machines = machinesOf(topology).hosts;
 const model = createModel();
 const { world, history } = model;

@@ -13,7 +13,7 @@ import { createModel, foldEvent } from '../stores/trace-store.ts';
 import { addressesOfVisits, exampleNamed, setUpCommands, visitCommands } from './examples.ts';
 
 /** The examples take turns on one cluster. */
-const topology = parseTopology({ controlPlanes: 1, workers: 2, cloud: true });
+const topology = parseTopology({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
 const model = createModel();
 const scene = { world: model.world, machines: machinesOf(topology).hosts };
 const cluster = new Cluster({ topology, onTrace: (events) => events.forEach((event) => foldEvent(model, event)) });
@@ -27,18 +27,19 @@ async function run(lines: string, seconds = 0): Promise<void> {
   await cluster.runFor(seconds * SECOND);
 }
 
-async function setUp(name: string): Promise<string> {
+/** Replaces the previous example, and lets the new one have traffic for so many seconds. */
+async function setUp(name: string, seconds: number): Promise<string> {
   const example = must(exampleNamed(name));
   const { visits } = example;
-  await run('fault heal all; visit stop all; kubectl delete deployments,netpol,pods --all');
+  await run('fault heal all; visit stop all; kubectl delete deployments,netpol,pods --all --now');
   await run('kubectl delete services --field-selector metadata.name!=kubernetes');
   for (const [path, text] of Object.entries((await example.loadFiles?.()) ?? {})) await cluster.save(path, text);
   for (const line of setUpCommands(example)) await run(line);
   await run('kubectl wait deployments --all -A --for=condition=Available --timeout=120s');
   await cluster.runUntil(() => visits === undefined || addressesOfVisits(scene, visits).length > 0, 2 * MINUTE);
-  await cluster.runFor(20 * SECOND);
+  if (visits) await cluster.runFor(20 * SECOND);
   for (const line of visits ? visitCommands(scene, visits) : []) await run(line);
-  await cluster.runFor(20 * SECOND);
+  await cluster.runFor(seconds * SECOND);
   return (visits && addressesOfVisits(scene, visits)[0]?.url) ?? '';
 }
 
@@ -74,7 +75,7 @@ describe('checkout', () => {
   let url = '';
 
   it('has three calls with steady figures, and no probes or DNS queries', async () => {
-    url = await setUp('checkout');
+    url = await setUp('checkout', 20);
     expect(names()).toEqual(ALL);
     expect(troubled()).toEqual([]);
     expect(call('shop → redis')).toMatchObject({ rate: about(2), service: '/registry/services/specs/default/redis' });
@@ -145,13 +146,13 @@ describe('checkout', () => {
       'nowhere',
     ]);
     expect(call('probe → nowhere').trouble?.kind).toBe('lookup');
-    await run('kubectl delete namespace far; kubectl delete deploy/redis');
+    await run('kubectl delete pod probe -n far --now; kubectl delete namespace far; kubectl delete deploy/redis');
     expect(names()).toEqual(['shop → payments', 'visitors → shop']);
   });
 });
 
 it('a NetworkPolicy blocks one of two callers', async () => {
-  await setUp('network-policy');
+  await setUp('network-policy', 10);
   await run('kubectl apply -f examples/policy.yaml', 5);
   expect(names()).toEqual(['frontend → api', 'intruder → api']);
   expect(troubled()).toEqual(['intruder → api']);
@@ -160,7 +161,7 @@ it('a NetworkPolicy blocks one of two callers', async () => {
 });
 
 it('a Gateway splits its requests between two versions', async () => {
-  await setUp('canary');
+  await setUp('canary', 20);
   expect(partyOf('public')?.kind).toBe('gateway');
   expect(names()).toEqual(['public → shop-v1', 'public → shop-v2', 'visitors → public']);
   expect(names().map((name) => call(name).rate)).toEqual([3.6, 0.4, 4].map(about));
@@ -171,7 +172,7 @@ it('a Gateway splits its requests between two versions', async () => {
 });
 
 it('an Ingress stands for its controller', async () => {
-  await setUp('ingress');
+  await setUp('ingress', 10);
   expect(partyOf('sites')?.kind).toBe('ingress');
   expect(troubled()).toEqual([]);
   expect(call('sites → blog').service).toBe('/registry/services/specs/default/blog');
@@ -186,25 +187,25 @@ it('an Ingress stands for its controller', async () => {
 });
 
 it('all eleven services of Online Boutique get traffic, and its steps show who suffers', async () => {
-  await setUp('boutique');
-  const step = async (label: string): Promise<void> => {
+  await setUp('boutique', 5);
+  const step = async (label: string, seconds: number): Promise<void> => {
     const { commands } = must(exampleNamed('boutique')?.steps.find((step) => step.label === label));
-    await run(commands(scene).join('; '), 25);
+    await run(commands(scene).join('; '), seconds);
   };
   const called = callGraphOf(model.world).calls.filter(({ rate }) => rate > 0);
   expect(new Set(called.map(({ to }) => to)).size).toBe(11);
   expect(troubled()).toEqual([]);
-  await step('Stop the ads');
+  await step('Stop the ads', 20);
   expect(troubled()).toEqual(['frontend → adservice']);
-  await step('Stop Redis');
+  await step('Stop Redis', 10);
   expect(passedBy('checkoutservice → cartservice').map((name) => name.split(' ')[0])).toEqual([
     'visitors',
     'frontend',
     'checkoutservice',
     'cartservice',
   ]);
-  await step('Start both');
+  await step('Start both', 20);
   expect(await watch('cartservice → redis-cart', 15, ({ trouble }) => trouble)).toEqual([undefined]);
-  await step('Slow the catalog');
+  await step('Slow the catalog', 10);
   expect(call('frontend → productcatalogservice').trouble?.kind).toBe('slow');
 });

@@ -10,7 +10,7 @@ import { createModel, foldEvent } from '../stores/trace-store.ts';
 import { addressesOfVisits, exampleNamed, ROLL_OUT, setUpCommands } from './examples.ts';
 
 /** The examples take turns on one cluster. */
-const topology = parseTopology({ controlPlanes: 1, workers: 2, cloud: true });
+const topology = parseTopology({ controlPlanes: 1, workers: 2, controlPlaneNodes: false, cloud: true });
 const model = createModel();
 const scene = { world: model.world, machines: machinesOf(topology).hosts };
 const cluster = new Cluster({ topology, onTrace: (events) => events.forEach((event) => foldEvent(model, event)) });

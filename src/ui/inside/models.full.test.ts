@@ -421,7 +421,7 @@ it('shows replicas without leader election as active', async () => {
   const single = await Watched.boot({ controlPlanes: 1, workers: 1 });
   await single.type(
     'ssh cp-1 "sudo sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-*.yaml"',
-    'sleep 50',
+    'sleep 30',
     'kubectl create deployment web --image=nginx',
     'kubectl rollout status deployment web',
   );
@@ -438,18 +438,17 @@ it('shows replicas without leader election as active', async () => {
 });
 
 it('keeps the passes of two active controller managers apart', async () => {
-  const two = await Watched.boot({ controlPlanes: 2, workers: 1 });
   const edit =
     'sudo sed -i s/leader-elect=true/leader-elect=false/ /etc/kubernetes/manifests/kube-controller-manager.yaml';
-  await two.type(
+  await run.type(
     `ssh cp-1 ${edit}`,
     `ssh cp-2 ${edit}`,
-    'sleep 50',
+    'sleep 30',
     'kubectl create deployment web --image=nginx',
     'sleep 5',
   );
   for (const host of ['cp-1', 'cp-2'])
-    expect(controllersStory(two.model, `${host}/kube-controller-manager`).pass.source).toMatch(`${host}/`);
+    expect(controllersStory(run.model, `${host}/kube-controller-manager`).pass.source).toMatch(`${host}/`);
 });
 
 describe('etcd', () => {

@@ -12,7 +12,7 @@ import { mysteryCommand } from '../../faults/mystery.ts';
 import { exampleNamed, setUpCommands, visitCommands } from '../examples/examples.ts';
 import { createModel, foldEvent } from '../stores/trace-store.ts';
 
-const topology = parseTopology({ controlPlanes: 1, workers: 2, cloud: true });
+const topology = parseTopology({ controlPlanes: 1, workers: 1, controlPlaneNodes: false, cloud: true });
 const model = createModel();
 const cluster = new Cluster({ topology, onTrace: (events) => events.forEach((event) => foldEvent(model, event)) });
 const type = (line: string) => cluster.type(line, 2 * MINUTE);
@@ -40,7 +40,7 @@ const CLUES: Readonly<Record<string, RegExp>> = {
 beforeAll(async () => {
   await cluster.boot();
   for (const line of setUpCommands(checkout)) await type(line);
-  await type('kubectl wait deployments --all --for=condition=Available --timeout=90s');
+  await type('kubectl wait deployments --all -A --for=condition=Available --timeout=90s');
   await cluster.runFor(15 * SECOND);
 });
 
@@ -57,12 +57,12 @@ it('offers nothing without traffic, and then the same answers whenever it looks'
 it('gives each answer evidence that fits no other', async () => {
   for (const command of Object.keys(CLUES)) {
     cluster.fault(command);
-    await cluster.runFor(15 * SECOND);
+    await cluster.runFor(12 * SECOND);
     const evidence = evidenceOf({ ...model, epoch: DEFAULT_EPOCH }, lastFault()).map(({ text }) => text);
     const fitting = Object.keys(CLUES).filter((each) => CLUES[each]?.test(evidence.join('\n')));
     expect(fitting, evidence.join('\n')).toEqual([command]);
     cluster.fault('heal all');
-    await cluster.runFor(35 * SECOND);
+    await cluster.runFor(10 * SECOND);
   }
 });
 
@@ -76,7 +76,7 @@ it('gives no evidence that comes from the student’s own fault', async () => {
   expect(evidence.join('\n')).not.toMatch(/failed|began to log/);
   expect(evidence).toContainEqual(expect.stringMatching(/checkout had errors or delays, but no record ties them/));
   cluster.fault('heal all');
-  await cluster.runFor(35 * SECOND);
+  await cluster.runFor(10 * SECOND);
 });
 
 it('keeps the fault out of the news, the checks and the terminal’s errors', async () => {
@@ -97,7 +97,7 @@ it('offers an arrow only once its Service has a second caller', async () => {
   await type(
     'kubectl create deployment till --image=busybox -- sh -c "while sleep 1; do wget -qO- payments/pay; done"',
   );
-  await cluster.runFor(30 * SECOND);
+  await cluster.runFor(10 * SECOND);
   expect(mysteryAnswers(model, 1).filter((command) => /^partition .*->/.test(command))).toEqual([
     'partition deploy/shop -> svc/payments',
     'partition deploy/till -> svc/payments',
@@ -109,6 +109,7 @@ it('fits a leak to the memory limit, and shows the OOM kill with a command that 
   await cluster.runFor(15 * SECOND);
   const command = mysteryAnswers(model, 1).find((each) => /^memory-leak .*redis/.test(each));
   expect(command).toBe('memory-leak 2Mi/s deploy/redis');
+  await type('visit stop all; kubectl delete deployment till');
   cluster.fault(must(command));
   await cluster.runFor(50 * SECOND);
   const clue = evidenceOf({ ...model, epoch: DEFAULT_EPOCH }, lastFault()).find(({ text }) =>

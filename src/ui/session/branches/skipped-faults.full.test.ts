@@ -11,7 +11,7 @@ const LATER = ['monkey control-plane only duplicate', 'loss 1% worker-1 for 1m',
 
 function observed(inputs: readonly Input[]) {
   const observer = new RunObserver();
-  const topology = { controlPlanes: 1, workers: 1, cloud: true };
+  const topology = { controlPlanes: 1, workers: 1, controlPlaneNodes: false, cloud: true };
   const cluster = new Cluster({ topology, inputs, onTrace: (events) => events.forEach((one) => observer.see(one)) });
   return { cluster, skipped: () => skippedFaults('B', cluster.kernel.inputs, observer.history, cluster.now) };
 }
