@@ -133,7 +133,7 @@ it.each([
   ['latency 3s pod/client -> svc/payments', /couldn't connect/],
   ['dns-error pod/client', /couldn't resolve the name payments/],
 ])('explains a command that fails with %s, until the heal', async (command, text) => {
-  await run.type('visit stop');
+  await run.type('visit stop all');
   await run.until(/^All is well/, 90);
   await inject(command);
   await run.cluster.type('kubectl exec client -- curl -m 2 payments');
@@ -159,14 +159,14 @@ it('leads from an autoscaler back to Slow CPU', async () => {
   );
   await run.type('kubectl autoscale deployment redis --cpu=80% --max=2', 'visit http://203.0.113.100/ every 200ms');
   await inject('slow deploy/redis 100x');
-  await wait(60);
+  await wait(45);
   const { details, origin } = asked(run, 'horizontalpodautoscaler redis');
   expect(origin?.command).toBe('slow deploy/redis 100x');
   expect(details).toContain('Slow CPU makes the same work take more CPU time.');
 });
 
 it('leads from an eviction and from memory pressure back to the leak', async () => {
-  await run.type('visit stop');
+  await run.type('visit stop all');
   // The leak slows down near the end, so that the kubelet acts before the OOM killer does.
   await inject('memory-leak 1000Mi/s pod/client');
   await wait(7);

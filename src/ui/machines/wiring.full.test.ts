@@ -66,7 +66,7 @@ test('wires follow the real connections, and break with their server, their cert
   await cluster.type(
     'ssh cp-1 sudo sed -i s,pki/etcd/ca.crt,pki/ca.crt, /etc/kubernetes/manifests/kube-apiserver.yaml',
   );
-  await cluster.runFor(60 * SECOND);
+  await cluster.runFor(45 * SECOND);
   expect(wires()[0]).toMatch(/^cp-1\/kube-apiserver → cp-1: (broken|idle)/);
 });
 
@@ -92,7 +92,7 @@ test('bare machines have no wires, and a worker that joins without the load bala
 });
 
 test('a command’s trail has one stop for each component, holds still during a rollout, and then goes away', async () => {
-  const { cluster, model, trail } = await boot({ controlPlanes: 1, workers: 2 });
+  const { cluster, model, trail } = await boot({ controlPlanes: 1, workers: 2, controlPlaneNodes: false });
   await cluster.type('kubectl create deployment web --image=nginx --replicas=12');
   await cluster.runFor(3 * SECOND);
   expect(trail()).toEqual([
@@ -130,7 +130,7 @@ test('a command’s trail has one stop for each component, holds still during a 
 });
 
 test('deriving a trail does not parse every Pod that the command created', async () => {
-  const { cluster, trail } = await boot({ controlPlanes: 1, workers: 0 });
+  const { cluster, trail } = await boot({ controlPlanes: 1, workers: 0, controlPlaneNodes: false });
   await cluster.type('kubectl create deployment web --image=nginx --replicas=20');
   await cluster.runFor(3 * SECOND);
   // Push the Pods out of the parser's cache, as a large rollout does.
