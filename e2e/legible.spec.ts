@@ -1,36 +1,44 @@
 // No word is cut or covered in any example. With PICTURES=folder, each checked moment is saved as a screenshot.
 import { expect, test, type Page } from '@playwright/test';
-import { EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts';
+import { exampleNamed, EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts';
 import { closeAllPages } from './cluster-page.ts';
 import { illegibleText } from './legible.ts';
 import { passTime } from './session.ts';
+import { withoutStandby } from './standby.ts';
 
 const PICTURES = process.env['PICTURES'];
-const MAIN_CASES = ['rolling-update', 'checkout'];
 const VIEWS = { machines: 'Machines', apps: 'Apps', calls: 'Calls' } as const;
 const SMALL = { width: 1280, height: 720 };
 const LARGE = { width: 1920, height: 1080 };
 const SECONDS_PER_STEP = 12;
+
+interface Options {
+  /** Parameters of the address that replace the default cluster's. */
+  readonly machines?: string;
+  readonly views?: readonly string[];
+}
 
 // The examples share a page, because a hub whose code is already compiled boots a cluster much faster.
 let shared: Page;
 
 test.beforeAll(async ({ browser }) => {
   shared = await browser.newPage();
+  await withoutStandby(shared);
 });
 test.afterAll(closeAllPages);
 
-async function open(page: Page, example: Example): Promise<void> {
+async function open(page: Page, example: Example, machines: string): Promise<void> {
   const previous = await page.$('main');
-  await page.goto(`./#example=${example.name}&seed=1&placement=in-thread`);
+  await page.goto(`./#example=${example.name}&seed=1&placement=in-thread&${machines}`);
   await previous?.waitForElementState('hidden');
   await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
   await passTime(page, 5);
 }
 
 async function showView(page: Page, name: string): Promise<void> {
-  await page.getByRole('tab', { name, exact: true }).click();
-  await expect(page.getByRole('main')).toBeVisible();
+  const tab = page.getByRole('tab', { name, exact: true });
+  if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
+  await expect(page.locator('main')).toBeVisible();
   // A tooltip would hide what lies below it.
   await page.mouse.move(0, 0);
 }
@@ -43,26 +51,27 @@ async function check(page: Page, moment: string): Promise<string[]> {
   return faults.map((fault) => `${moment}: ${fault}`);
 }
 
-async function checkEveryView(page: Page, { name, mode }: Example, state: string): Promise<string[]> {
+async function checkViews(page: Page, views: readonly string[], moment: string): Promise<string[]> {
   const faults: string[] = [];
   for (const size of [LARGE, SMALL]) {
     await page.setViewportSize(size);
-    for (const view of Object.values(VIEWS)) {
+    for (const view of views) {
       await showView(page, view);
-      faults.push(...(await check(page, `${name}, ${state}, ${view}, ${size.width}`)));
+      faults.push(...(await check(page, `${moment}, ${view}, ${size.width}`)));
     }
   }
-  await showView(page, VIEWS[mode]);
   return faults;
 }
 
 const inject = (page: Page, command: string): Promise<unknown> =>
   page.evaluate((command) => window.kubarium.session()?.input({ kind: 'fault', command }), command);
 
-async function expectLegible(page: Page, example: Example): Promise<void> {
-  const { name, steps } = example;
-  await open(page, example);
-  const faults = await checkEveryView(page, example, 'healthy');
+async function expectLegible(page: Page, example: Example, options: Options = {}): Promise<void> {
+  const { name, mode, steps } = example;
+  const { machines = '', views = Object.values(VIEWS) } = options;
+  await open(page, example, machines);
+  const faults = await checkViews(page, views, `${name}, healthy`);
+  if (steps.length > 0) await showView(page, VIEWS[mode]);
   for (const [i] of steps.entries()) {
     await page.getByRole('button', { name: /^Try:/ }).dispatchEvent('click');
     // A fault needs an answer of the page before the time goes on.
@@ -75,10 +84,10 @@ async function expectLegible(page: Page, example: Example): Promise<void> {
   if (!hasLostMachine) await inject(page, `power-off ${lost}`);
   await inject(page, `latency 1500ms ${slow} for 10m`);
   await passTime(page, 15);
-  faults.push(...(await checkEveryView(page, example, 'broken')));
+  faults.push(...(await checkViews(page, views, `${name}, broken`)));
   // By now the cluster has noticed, and the Pods show it.
   await passTime(page, 45);
-  faults.push(...(await checkEveryView(page, example, 'NotReady')));
+  faults.push(...(await checkViews(page, views, `${name}, NotReady`)));
   expect(faults).toEqual([]);
 }
 
@@ -123,7 +132,13 @@ test('the check finds planted faults, and none in the opening, healthy or broken
   await expectLegible(page, OPENING);
 });
 
-for (const example of EXAMPLES) {
-  const tag = MAIN_CASES.includes(example.name) ? '' : ' @sweep';
-  test(`${example.name} is legible, healthy and broken${tag}`, () => expectLegible(shared, example));
-}
+// The opening has shown the default cluster in every view, with the same shop as in the rolling update.
+for (const [name, views] of [
+  ['rolling-update', [VIEWS.apps]],
+  ['checkout', Object.values(VIEWS)],
+] as const)
+  test(`${name} is legible with one control plane, healthy and broken`, () =>
+    expectLegible(shared, exampleNamed(name) as Example, { machines: 'controlPlanes=1', views }));
+
+for (const example of EXAMPLES)
+  test(`${example.name} is legible, healthy and broken @sweep`, () => expectLegible(shared, example));

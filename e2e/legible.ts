@@ -24,6 +24,7 @@ function findFaults(root: Element): string[] {
     /** The box of its letters, which is lower than the line. */
     readonly ink: DOMRect;
   }
+  type Box = ReturnType<typeof readBox>;
   const IGNORED = '.xterm, .monaco-editor, script, style, textarea, option';
   const ROLES = ['dialog', 'menu', 'listbox', 'tooltip', 'status', 'alert'];
   const OVERLAYS = ['dialog', ':popover-open', ...ROLES.map((role) => `[role=${role}]`)].join();
@@ -48,42 +49,58 @@ function findFaults(root: Element): string[] {
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > SLACK &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > SLACK;
 
+  function readBox(element: Element) {
+    const { transform, contain, position, display, overflowX, overflowY, textOverflow, webkitLineClamp } =
+      getComputedStyle(element);
+    const rect = element.getBoundingClientRect();
+    return { rect, transform, contain, position, display, overflowX, overflowY, textOverflow, webkitLineClamp };
+  }
+
+  /** Most words share their ancestors, so each element is read once. */
+  const knownBoxes = new Map<Element, Box>();
+  function boxOf(element: Element): Box {
+    const box = knownBoxes.get(element) ?? readBox(element);
+    knownBoxes.set(element, box);
+    return box;
+  }
+
   /** The element, and the ancestors that can clip it. A positioned element escapes those below its containing block. */
-  function* clippers(element: Element): Iterable<[Element, CSSStyleDeclaration]> {
+  function* clippers(start: Element): Iterable<[Element, Box]> {
     let position = 'static';
-    for (let box: Element | null = element; box !== null; box = box.parentElement) {
-      const style = getComputedStyle(box);
-      const holdsFixed = style.transform !== 'none' || /paint|layout|strict|content/.test(style.contain);
-      if (!holdsFixed && (position === 'fixed' || (position === 'absolute' && style.position === 'static'))) continue;
-      if (style.display !== 'contents' && (style.display !== 'inline' || box instanceof SVGSVGElement))
-        yield [box, style];
-      if (box.matches(':modal, :popover-open')) return;
-      position = style.position;
+    for (let element: Element | null = start; element !== null; element = element.parentElement) {
+      const box = boxOf(element);
+      const holdsFixed = box.transform !== 'none' || /paint|layout|strict|content/.test(box.contain);
+      if (!holdsFixed && (position === 'fixed' || (position === 'absolute' && box.position === 'static'))) continue;
+      if (box.display !== 'contents' && (box.display !== 'inline' || element instanceof SVGSVGElement))
+        yield [element, box];
+      if (element.matches(':modal, :popover-open')) return;
+      position = box.position;
     }
   }
 
   /** `away`: a user can scroll to it, or it is meant for screen readers. `hidden`: all of it is clipped. */
   function fateOf({ parent, ink }: Pick<Word, 'parent' | 'ink'>): 'shown' | 'away' | 'ellipsis' | 'clipped' | 'hidden' {
     const boxes = [...clippers(parent)];
-    if (boxes.some(([box, { overflow }]) => overflow !== 'visible' && box.getBoundingClientRect().width <= 1))
-      return 'away';
-    for (const [box, style] of boxes) {
-      const isWindow = box === document.documentElement;
-      const edge = isWindow ? new DOMRect(0, 0, innerWidth, innerHeight) : box.getBoundingClientRect();
+    const clips = ({ overflowX, overflowY }: Box): boolean => overflowX !== 'visible' || overflowY !== 'visible';
+    if (boxes.some(([, box]) => clips(box) && box.rect.width <= 1)) return 'away';
+    for (const [element, box] of boxes) {
+      const isWindow = element === document.documentElement;
+      const edge = isWindow ? new DOMRect(0, 0, innerWidth, innerHeight) : box.rect;
       const axes = [
-        [style.overflowX, ink.left < edge.left - SLACK || ink.right > edge.right + SLACK],
-        [style.overflowY, ink.top < edge.top - SLACK || ink.bottom > edge.bottom + SLACK],
+        [box.overflowX, ink.left < edge.left - SLACK || ink.right > edge.right + SLACK],
+        [box.overflowY, ink.top < edge.top - SLACK || ink.bottom > edge.bottom + SLACK],
       ] as const;
-      const clipsAll = isWindow || /paint|strict|content/.test(style.contain);
+      const clipsAll = isWindow || /paint|strict|content/.test(box.contain);
       const exceeded = axes.filter(([overflow, exceeds]) => exceeds && (clipsAll || overflow !== 'visible'));
-      const hasEllipsis = style.textOverflow === 'ellipsis' && style.overflowX !== 'visible';
-      if (hasEllipsis && box.scrollWidth > box.clientWidth && overlap(ink, edge) && ink.right > edge.right - SLACK)
-        return 'ellipsis';
+      const hasEllipsis = box.textOverflow === 'ellipsis' && box.overflowX !== 'visible';
+      const showsEllipsis = hasEllipsis && element.scrollWidth > element.clientWidth;
+      if (showsEllipsis && overlap(ink, edge) && ink.right > edge.right - SLACK) return 'ellipsis';
       if (exceeded.length === 0) continue;
       if (exceeded.every(([overflow]) => overflow === 'auto' || overflow === 'scroll')) return 'away';
-      if (!hasEllipsis && style.webkitLineClamp === 'none') return overlap(ink, edge) ? 'clipped' : 'hidden';
+      if (!hasEllipsis && box.webkitLineClamp === 'none') return overlap(ink, edge) ? 'clipped' : 'hidden';
       // The box itself may be scrolled away.
-      return box.parentElement && fateOf({ parent: box.parentElement, ink: edge }) === 'away' ? 'away' : 'ellipsis';
+      const outer = element.parentElement;
+      return outer && fateOf({ parent: outer, ink: edge }) === 'away' ? 'away' : 'ellipsis';
     }
     return 'shown';
   }
@@ -109,8 +126,18 @@ function findFaults(root: Element): string[] {
     return false;
   }
 
+  const elements = [...document.querySelectorAll<HTMLElement | SVGElement>('*')].filter(isVisible);
+  const opaqueElements = elements.filter(isOpaque);
+
+  /** Hit testing is slow. One point is enough for a word whose only opaque neighbours are its own ancestors. */
+  function isClearlyInView({ parent, ink }: Word): boolean {
+    if (opaqueElements.some((element) => overlap(ink, boxOf(element).rect) && !element.contains(parent))) return false;
+    return document.elementFromPoint(ink.left + ink.width / 2, ink.top + ink.height / 2) === parent;
+  }
+
   /** Reports a box that covers the word. Returns whether the word is in plain view. */
   function checkCovers(word: Word): boolean {
+    if (isClearlyInView(word)) return true;
     const { parent, ink } = word;
     const xs = [ink.left + 2, ink.left + ink.width / 2, ink.right - 2];
     const found = xs.flatMap((x) => [ink.top + SLACK, ink.bottom - SLACK].map((y) => boxesAbove(parent, x, y)));
@@ -171,10 +198,11 @@ function findFaults(root: Element): string[] {
     }
   }
 
-  // Hit testing tells what is in front, but it skips elements that ignore the pointer.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync('* { pointer-events: auto !important }');
-  document.adoptedStyleSheets.push(sheet);
+  // Hit testing tells what is in front, but it skips elements that ignore the pointer. A style sheet would restyle the whole page.
+  const overridden = elements
+    .filter((element) => getComputedStyle(element).pointerEvents !== 'auto')
+    .map(({ style }) => ({ style, original: style.pointerEvents }));
+  for (const { style } of overridden) style.setProperty('pointer-events', 'auto', 'important');
   const words: Word[] = [];
   const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   while (texts.nextNode()) {
@@ -188,6 +216,6 @@ function findFaults(root: Element): string[] {
     if (other !== undefined) report('overlaps', word, ` and ${quoted(other.node.data)}`);
   }
   for (const line of root.querySelectorAll<SVGGeometryElement>('path, line, polyline')) checkLine(line, words);
-  document.adoptedStyleSheets.pop();
+  for (const { style, original } of overridden) style.pointerEvents = original;
   return [...faults];
 }
