@@ -1,19 +1,27 @@
-// What the map draws where, and how it follows the pointer. page/map.full.test.ts has the checks that need no layout.
+// What the map draws where, and how it takes faults. page/map.full.test.ts and page/faults.full.test.ts have the checks that need no layout.
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { overlaps } from '../src/ui/stores/map-layout.ts';
+import { expectAccessible } from './axe-check.ts';
 import {
   boxOf,
+  choose,
+  closeAllPages,
   dropFault,
   faultChips,
+  holdProver,
   openPaused,
+  pasteLine,
   run,
   RUNNING_PODS,
   showPanel,
   smallTargets,
+  type ClusterPage,
 } from './cluster-page.ts';
+import { becomePhone, watchToasts } from './fault-page.ts';
 import { illegibleText } from './legible.ts';
 import { crossedLabels } from './map-lines.ts';
 import { passTime, passTimeUntil, pauseRun, resumeRun } from './session.ts';
+import { withoutStandby } from './standby.ts';
 
 /** In milliseconds: how long the map waits for a second click, and how long an error stays on the page. */
 const DOUBLE_CLICK_TIME = 500;
@@ -45,8 +53,21 @@ function middleOf(line: Locator): Promise<{ x: number; y: number }> {
   });
 }
 
-test('the map can be read, clicked, zoomed and dragged at every size', async ({ page }) => {
-  const cluster = await openPaused(page);
+// The tests share one cluster, and the first leaves it healthy and without Pods.
+test.describe.configure({ mode: 'serial' });
+let cluster: ClusterPage;
+
+test.beforeAll(async ({ browser }) => {
+  const page = await browser.newPage();
+  await withoutStandby(page);
+  // Selecting a broken Pod or workload starts a search that replays the run many times.
+  await holdProver(page.context());
+  cluster = await openPaused(page);
+});
+test.afterAll(closeAllPages);
+
+test('the map can be read, clicked, zoomed and dragged at every size', async () => {
+  const { page } = cluster;
   const map = page.getByRole('main');
   const inspector = page.getByRole('complementary', { name: 'inspector' });
   const title = inspector.getByRole('heading', { level: 2 });
@@ -78,7 +99,7 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
     await expect(
       map.getByRole('button', { name: 'API server on cp-1, active, connected to etcd on cp-1' }),
     ).toBeVisible();
-    await run(cluster, 'kubectl create deployment trail --image=nginx');
+    await run(cluster, 'kubectl create deployment shop --image=nginx');
     await passTime(page, 2);
     await page.setViewportSize({ width: 390, height: 844 });
     const card = map.locator('[data-size]:has([data-did])');
@@ -87,8 +108,6 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
     expect(await illegibleText(page, map)).toEqual([]);
     await page.setViewportSize({ width: 1280, height: 720 });
     await expect(card.getByText('kindnet')).toBeVisible();
-    await run(cluster, 'kubectl delete deployment trail');
-    await passTimeUntil(map.filter({ hasNot: runningPods }));
   });
 
   await test.step('one click selects machines, components, links and everything around the cluster', async () => {
@@ -114,8 +133,8 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
   });
 
   await test.step('the map makes room for the inspector once a double click is ruled out, and fingers have 24 px', async () => {
-    await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=8');
-    await passTimeUntil(runningPods.nth(7));
+    await run(cluster, 'kubectl scale deployment/shop --replicas=8');
+    await passTimeUntil(runningPods.nth(7), 3);
     await expect(runningPods).toHaveCount(8);
     // `last`: the last pod that the inspector does not cover.
     for (const { last, ...size } of [
@@ -157,8 +176,8 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
   });
 
   await test.step('a rollout shows two colours and its trouble in words, and the next selection keeps nothing of it', async () => {
-    await run(cluster, 'kubectl scale deployment/shop --replicas=24');
-    await passTimeUntil(runningPods.nth(23));
+    await run(cluster, 'kubectl cordon worker-2 && kubectl scale deployment/shop --replicas=16');
+    await passTimeUntil(runningPods.nth(15), 3);
     // Only narrower cards draw twelve Pods as squares under their workload's name.
     await page.setViewportSize({ width: 1024, height: 600 });
     await map
@@ -183,8 +202,8 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
     const fills = () =>
       page.locator(`${RUNNING_PODS} > path`).evaluateAll((all) => all.map((one) => getComputedStyle(one).fill));
     await expect.poll(async () => new Set(await fills()).size).toBe(2);
-    await run(cluster, 'kubectl delete deployment shop');
-    await passTimeUntil(map.filter({ hasNot: runningPods }));
+    await run(cluster, 'kubectl delete deployment shop && kubectl uncordon worker-2');
+    await passTimeUntil(map.filter({ hasNot: runningPods }), 2);
   });
 
   await test.step('scrolling the etcd log reaches all of its 80 rows', async () => {
@@ -202,12 +221,8 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
     await page.getByLabel('All traffic').check();
     // Packets only move while the clock runs.
     await resumeRun(page);
-    await page.locator('.xterm:visible').click();
-    await page.keyboard.type('kubectl get --raw /version\n');
-    for (let sample = 0; sample < 60; sample++) {
-      await expect(dots.first()).toBeAttached();
-      expect(await crossedLabels(page)).toEqual([]);
-    }
+    await pasteLine(page, 'kubectl get --raw /version');
+    expect(await crossedLabels(page, 60)).toEqual([]);
     await page.getByLabel('All traffic').uncheck();
     await expect(dots).toHaveCount(0);
     await pauseRun(page);
@@ -242,7 +257,7 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
       cluster,
       `kubectl run web --image=nginx --port=80 --overrides='{"spec":{"nodeName":"worker-2"}}' && kubectl expose pod web --type=NodePort`,
     );
-    await passTimeUntil(pod('web').and(runningPods));
+    await passTimeUntil(pod('web').and(runningPods), 2);
     // kube-proxy needs up to a second to learn the endpoint.
     await passTime(page, 2);
     await showPanel(page, 'Internet');
@@ -252,32 +267,6 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
     await expect(map.locator('[data-lane*=">"]')).toHaveCount(2);
     expect(await crossedLabels(page)).toEqual([]);
     await page.getByRole('list', { name: 'recurring requests' }).getByRole('button', { name: 'Stop' }).click();
-  });
-
-  await test.step('a dragged Pod leaves its machine in place, and offers what does work', async () => {
-    const offer = page.getByRole('dialog', { name: 'Pods never move' });
-    const drag = async (view: string, part: Locator): Promise<void> => {
-      await page.getByRole('tab', { name: view }).click();
-      await part.hover();
-      await page.mouse.down();
-      const { x, y } = await boxOf(cluster.target('machine:worker-1'));
-      await page.mouse.move(x + 40, y + 20, { steps: 4 });
-      await expect(page.getByRole('status', { name: 'Pods never move' })).toContainText('stays on worker-2');
-      await page.mouse.up();
-      await expect(offer).toContainText('nothing would replace it');
-    };
-    await drag('Machines', pod('web'));
-    await expect(faultChips(page)).toHaveCount(0);
-    await page.keyboard.press('Escape');
-    await expect(offer).toHaveCount(0);
-    await run(cluster, `kubectl run spare --image=nginx --overrides='{"spec":{"nodeName":"worker-2"}}'`);
-    await passTimeUntil(pod('spare').and(runningPods));
-    await drag('Apps', page.locator('[data-key$="/spare"]'));
-    await expect(offer.getByRole('button', { name: 'Drain worker-2' })).toBeVisible();
-    await offer.getByRole('button', { name: 'Delete the Pod' }).click();
-    await passTimeUntil(cluster.terminal.filter({ hasText: 'pod "spare" deleted' }), 0.2);
-    await page.getByRole('tab', { name: 'Machines' }).click();
-    await passTimeUntil(map.filter({ hasNot: page.locator('[data-key$="/spare"]') }));
   });
 
   await test.step('a preview leaves its target in view, and the fault’s chip sits on it and moves nothing', async () => {
@@ -311,11 +300,134 @@ test('the map can be read, clicked, zoomed and dragged at every size', async ({ 
     await expect(inspector).toHaveCount(0);
   });
 
+  await test.step('a dragged Pod leaves its machine in place, and offers what does work', async () => {
+    const offer = page.getByRole('dialog', { name: 'Pods never move' });
+    const drag = async (view: string, part: Locator): Promise<void> => {
+      await page.getByRole('tab', { name: view }).click();
+      await part.hover();
+      await page.mouse.down();
+      const { x, y } = await boxOf(cluster.target('machine:worker-1'));
+      await page.mouse.move(x + 40, y + 20, { steps: 4 });
+      await expect(page.getByRole('status', { name: 'Pods never move' })).toContainText('stays on worker-2');
+      await page.mouse.up();
+      await expect(offer).toContainText('nothing would replace it');
+    };
+    await drag('Machines', pod('web'));
+    await expect(faultChips(page)).toHaveCount(0);
+    await page.keyboard.press('Escape');
+    await expect(offer).toHaveCount(0);
+    await drag('Apps', page.locator('[data-key$="/pods/default/web"]'));
+    await expect(offer.getByRole('button', { name: 'Drain worker-2' })).toBeVisible();
+    await offer.getByRole('button', { name: 'Delete the Pod' }).click();
+    await passTimeUntil(cluster.terminal.filter({ hasText: 'pod "web" deleted' }), 0.2);
+    await page.getByRole('tab', { name: 'Machines' }).click();
+    await passTimeUntil(map.filter({ hasNot: page.locator('[data-key$="/pods/default/web"]') }));
+  });
+
   await test.step('a fault that is dropped on nothing says what it needs', async () => {
-    await holdTimers(page, ERROR_TOAST_TIME);
+    const hideToast = await holdTimers(page, ERROR_TOAST_TIME);
     await dropFault(cluster, 'partition', await boxOf(map.getByRole('heading', { name: 'Outside' })));
     await expect(
       page.getByText('Nothing is there. Cut network needs a machine, a link or a Pod.').first(),
     ).toBeVisible();
+    await hideToast();
+  });
+});
+
+test('the mouse, the keyboard and a finger inject faults', async () => {
+  const { page } = cluster;
+  const machine = (name: string) => cluster.target(`machine:${name}`);
+  const moreFaults = page.getByRole('button', { name: 'More faults', exact: true });
+  const preview = page.getByRole('region', { name: /^preview/ }).getByRole('heading', { level: 3 });
+  const lastToast = await watchToasts(page);
+  await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
+  await passTime(page, 5);
+
+  await test.step('every label fits the toolbar', async () => {
+    await choose(page, 'Keep all faults in the toolbar', 'More faults');
+    await expect(page.locator('[data-fault]')).toHaveCount(22);
+    const cutLabels = await page
+      .locator('[data-fault] span')
+      .evaluateAll((labels) =>
+        labels
+          .filter((label) => label.scrollWidth > label.clientWidth || label.clientHeight >= 24)
+          .map((label) => label.textContent),
+      );
+    expect(cutLabels).toEqual([]);
+    await choose(page, 'Keep three faults in the toolbar', 'More faults');
+  });
+
+  await test.step('a fault is dragged out of the menu, and the target rejects it', async () => {
+    await dropFault(cluster, 'torn-write', machine('worker-1'));
+    await expect.poll(async () => (await lastToast()).text).toContain('No etcd runs on worker-1');
+  });
+
+  await test.step('the keyboard arms a fault, previews it on each stop and injects it', async () => {
+    await page.getByRole('tab', { name: 'Machines' }).press('x');
+    await expect(
+      page.getByText('Cut network: click a machine, a link or a Pod (or ↓ and Enter), Esc to cancel'),
+    ).toBeVisible();
+    await page.keyboard.press('ArrowDown');
+    await expect(page.locator('[data-target]:focus')).toHaveCount(1);
+    await machine('worker-2').focus();
+    await expect(preview).toHaveText('Cut network: worker-2');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('button', { name: /^Heal: traffic is blocked between worker-2/ })).toBeVisible();
+    await machine('worker-2').press('h');
+    await expect(faultChips(page)).toHaveCount(0);
+  });
+
+  await test.step('the keyboard switches the chaos monkey on and off', async () => {
+    const toggle = page.getByRole('menuitemcheckbox', { name: /Chaos monkey/ });
+    await moreFaults.press('Enter');
+    await toggle.press('Enter');
+    await expect(page.getByLabel('Scope')).toBeFocused();
+    for (const key of ['ArrowDown', 'Tab', 'ArrowUp']) await page.keyboard.press(key);
+    await expect(page.getByRole('dialog')).toContainText('fault monkey pods every 10s');
+    await page.getByRole('button', { name: 'Start', exact: true }).press('Enter');
+    await expect(page.getByRole('region', { name: 'active faults' })).toBeVisible();
+    await passTime(page, 11);
+    await moreFaults.press('Enter');
+    await toggle.press('Enter');
+    const summary = page.getByRole('region', { name: 'Chaos monkey summary' });
+    await expect(summary).toContainText('It injected');
+    await expectAccessible(page, '[aria-label="Chaos monkey summary"]');
+    await summary.getByRole('button', { name: 'Close' }).click();
+  });
+
+  const device = await page.context().newCDPSession(page);
+  await device.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...touchPoints: { x: number; y: number }[]) =>
+    device.send('Input.dispatchTouchEvent', { type, touchPoints });
+
+  await test.step('a tap arms a fault, and a tap on the map injects it', async () => {
+    const tap = async (target: Locator): Promise<void> => {
+      const { x, y, width } = await boxOf(target);
+      await touch('touchStart', { x: x + width - 30, y: y + 10 });
+      await touch('touchEnd');
+    };
+    await tap(page.locator('[data-fault=power-off]'));
+    await expect(machine('worker-2')).toHaveAttribute('data-accepts');
+    await tap(machine('worker-2'));
+    await expect(machine('worker-2')).toHaveAttribute('data-state', 'off');
+  });
+
+  await test.step('on a phone, a finger holds an entry and drags it, and the toast leaves Pause free', async () => {
+    await becomePhone(page);
+    await moreFaults.click();
+    const entry = page.getByRole('menuitem', { name: 'Kill process', exact: true });
+    const from = await boxOf(entry);
+    await touch('touchStart', { x: from.x + 99, y: from.y + 9 });
+    await expect(entry).toHaveAttribute('data-held');
+    await touch('touchMove', { x: from.x + 99, y: from.y - 40 });
+    await expect(page.getByRole('menu')).toHaveCSS('opacity', '0');
+    const to = await boxOf(cluster.target('component:worker-1/kubelet'));
+    await touch('touchMove', { x: to.x + to.width / 2, y: to.y + to.height / 2 });
+    await touch('touchEnd');
+    await expect
+      .poll(async () => (await passTime(page, 0.1), (await lastToast()).text))
+      .toContain('(fault kill worker-1/kubelet)');
+    const bar = await boxOf(page.getByRole('banner'));
+    expect((await lastToast()).top).toBeGreaterThan(bar.y + bar.height);
   });
 });
