@@ -5,7 +5,7 @@ import { seal } from '../src/lib/sealed-text.ts';
 import { LINK_DICTIONARY } from '../src/ui/share/link-dictionary.ts';
 
 export const QUESTION = 'Which strategy survives a broken image?';
-const TINY_TEXT = `---
+export const TINY_TEXT = `---
 kind: experiment
 title: ${QUESTION}
 machines: controlPlanes=1 controlPlaneNodes=false workers=1 cloud=true

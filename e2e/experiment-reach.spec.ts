@@ -1,4 +1,4 @@
-// An experiment in embeds, the single file and a live class.
+// An experiment in embeds, the single file and a live class. page/experiment-class.full.test.ts has the class's poll.
 import { readFile } from 'node:fs/promises';
 import { expect, test, type Browser, type Page } from '@playwright/test';
 import { startClassServer } from './class-server.ts';
@@ -10,46 +10,6 @@ import { fileUrl, look, save, watchProblems } from './single-file.ts';
 test.afterAll(closeAllPages);
 
 const newPage = async (browser: Browser): Promise<Page> => (await browser.newContext()).newPage();
-
-test('students see all columns, and their predictions are a poll', async ({ page: teacher, browser }) => {
-  const server = await startClassServer();
-  try {
-    const [student, phone] = [await newPage(browser), await newPage(browser)];
-    const bar = teacher.getByRole('region', { name: 'Class', exact: true });
-    await teacher.goto(server.own + TINY);
-    await student.goto(server.link);
-    await phone.setViewportSize({ width: 390, height: 844 });
-    await phone.goto(server.link);
-    await phone.getByRole('radio', { name: 'No difference' }).check();
-    await button(phone, 'Answer').click();
-    await button(student, 'B').click();
-    await expect(bar).toContainText('2 answered');
-    await ready(teacher);
-
-    await button(teacher, 'Reveal the counts').click();
-    await breakIt(teacher);
-    const figures = await figuresOf(teacher);
-    await expectFigures(student, figures);
-    await expect(phone.getByText("The run's answer: B · RollingUpdate")).toBeVisible();
-    await expect(student.getByText("You're following the class.")).toBeVisible();
-    for (const page of [teacher, student])
-      await expect(page.getByRole('list', { name: 'predictions' })).toHaveText('A 0B 1 (right)No difference 1');
-    await look(teacher, 'experiment-teacher');
-    await look(student, 'experiment-student');
-
-    await student.reload();
-    await expectFigures(student, figures);
-    await expect(student.getByText('You predicted B, and you were right.').first()).toBeVisible();
-    await button(teacher, 'Undo').click();
-    await expect(verdict(student)).toContainText('Every action happens');
-
-    await button(teacher, 'Open this cluster').first().click();
-    await expect(student.getByRole('main', { name: /of the cluster$/ })).toBeVisible();
-    await expect(phone.getByText('Questions will appear here.')).toBeVisible();
-  } finally {
-    server.stop();
-  }
-});
 
 test('a class goes from a run to an experiment and back, across reloads @sweep', async ({ page: teacher, browser }) => {
   const server = await startClassServer();

@@ -2,38 +2,12 @@
 import { expect, test, type Page } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { dropFault } from './cluster-page.ts';
-import { breakIt, button, column, fragmentOfExperiment, ready, verdict } from './experiment-page.ts';
+import { breakIt, button, column, fragmentOfExperiment, ready, TINY_TEXT, verdict } from './experiment-page.ts';
 import { illegibleText } from './legible.ts';
 
-const textWith = (view: string): string => `---
-kind: experiment
-title: Which strategy survives a broken image?
-machines: controlPlanes=1 workers=1 cloud=true
-view: ${view}
----
-
-~~~setup
-kubectl create deployment web --image=nginx
-kubectl expose deployment web --port=80 --type=LoadBalancer
-run 10s
-visit http://203.0.113.100/ every 250ms
-~~~
-
-~~~variant Recreate
-change deployment/web spec.strategy: {type: Recreate}
-~~~
-
-~~~variant RollingUpdate
-# The default.
-~~~
-
+const INVALID_VARIANT_AND_CONCLUSION = `
 ~~~variant Invalid
 change deployment/web spec.replicas: -1
-~~~
-
-~~~action Break it
-kubectl set image deployment/web nginx=nginx:none
-run 6s
 ~~~
 
 ~~~conclusion
@@ -41,6 +15,11 @@ Recreate deletes the old Pod first.
 if A.failed > B.failed
 ~~~
 `;
+
+/** As in the built-in experiments, the control plane is a node. */
+const textWith = (view: string): string =>
+  TINY_TEXT.replace(/^machines: .*/m, `machines: controlPlanes=1 workers=1 cloud=true\nview: ${view}`) +
+  INVALID_VARIANT_AND_CONCLUSION;
 
 async function play(page: Page, view: string): Promise<void> {
   await page.goto(`/${fragmentOfExperiment(textWith(view))}`);
