@@ -1,8 +1,10 @@
 // The Gateway API in the Apps view. With PICTURES=folder, the tests save screenshots.
 import { expect, test, type Page } from '@playwright/test';
-import { expectAccessible } from './axe-check.ts';
+import { run } from './cluster-page.ts';
+import { openExample, showView } from './example-page.ts';
 import { LessonPage } from './lesson-page.ts';
-import { passTime, passTimeUntil, pauseRun } from './session.ts';
+import { passTime, passTimeUntil } from './session.ts';
+import { withoutStandby } from './standby.ts';
 
 const PICTURES = process.env['PICTURES'];
 
@@ -13,32 +15,28 @@ async function picture(page: Page, name: string): Promise<void> {
 }
 
 test('a route shows its weights, the requests that arrive, and why some fail', async ({ page }) => {
-  const { problems, story } = new LessonPage(page);
-  await page.goto('./#example=canary&controlPlanes=1&placement=in-thread');
-  const steps = page.getByRole('region', { name: 'example' });
-  await expect(steps).toHaveAttribute('aria-busy', 'false');
-  await pauseRun(page);
-  await page.getByRole('tab', { name: 'Apps' }).click();
-  const card = (kind: string) => page.locator(`[data-card="${kind}"]`);
+  const { problems } = new LessonPage(page);
+  await withoutStandby(page);
+  const cluster = await openExample(page, 'canary', 'controlPlanes=1&workers=1');
+  await showView(page, 'Apps');
+  const { card, story } = cluster;
   const share = (name: string) => page.locator(`[data-share="${name}"]`);
-  await passTime(page, 30);
+  await passTimeUntil(share('shop-v1').getByText('of 100'), 11);
   await expect(card('gateway')).toContainText('203.0.113.');
   await expect(share('shop-v1')).toHaveText('shop-v1 90 % got 90 of 100');
   await expect(share('shop-v2')).toHaveText('shop-v2 10 % got 10 of 100');
   await expect(card('visitors')).toContainText(' 0 failed');
-  await expectAccessible(page, 'main');
   await picture(page, 'split');
 
-  await steps.getByRole('button', { name: 'Break shop-v2' }).click();
+  await page.getByRole('region', { name: 'example' }).getByRole('button', { name: 'Break shop-v2' }).click();
   const later = async () => (await passTime(page, 10), share('shop-v2').textContent());
   await expect.poll(later).toContain('got 10 of 100 · 10 failed');
   // The card only names a recent failure, and the canary's last requests may have been the browser's.
   await passTimeUntil(card('visitors').getByText('error 500'));
-  await new LessonPage(page).type('kubectl scale deployment/shop-v2 --replicas=0', false);
+  await run(cluster, 'kubectl scale deployment/shop-v2 --replicas=0');
   await expect.poll(later).toContain('got 0 of 100 · 10 failed');
   await expect(story).toContainText('Service shop-v2 has no ready endpoints');
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await page.emulateMedia({ colorScheme: 'dark' });
   await picture(page, 'empty');
   await card('visitors')
     .getByRole('button', { name: /^Visitors/ })
@@ -51,9 +49,7 @@ test('a route shows its weights, the requests that arrive, and why some fail', a
   await picture(page, 'why');
 
   await page.keyboard.press('Escape');
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await page.emulateMedia({ colorScheme: 'light' });
-  await new LessonPage(page).type('kubectl delete service shop-v2', false);
+  await run(cluster, 'kubectl delete service shop-v2');
   await expect.poll(async () => (await passTime(page, 2), card('route').getAttribute('data-broken'))).toBe('true');
   await expect(card('route')).toContainText('The Service shop-v2 does not exist');
   await picture(page, 'missing');

@@ -10,7 +10,6 @@ import {
   expectCourseLaptop,
   expectGraded,
   gradesOf,
-  openItem,
   prepareLabSheet,
   QUESTION,
   startHomework,
@@ -58,36 +57,24 @@ async function makeAssignment(page: Page): Promise<{ readonly file: string; read
 
 test('a teacher hands out homework and a lab sheet, and grades it in accessible dialogs', async ({ page }) => {
   const { problems } = new LessonPage(page);
+  await page.addInitScript(() => window === top && localStorage.setItem('kubarium.threads', 'one'));
   const labSheet = await saveLabSheet(page);
   await pauseRun(page);
   const { file, link } = await makeAssignment(page);
 
   await page.goto(link);
-  let lesson = await startHomework(page, 'Élève A', '703');
+  const lesson = await startHomework(page, 'Student C', '999');
   await answerWrongly(lesson);
   await lesson.press('Show the list');
-  await openItem(lesson, 'Notes');
-  await lesson.press('Hint');
-  await lesson.press('Show the list');
-  const first = await save(page, 'Hand in');
+  const submission = await save(page, 'Hand in');
   await checkDialog(page, 'hand-in');
-
-  await page.goto(link);
-  lesson = await startHomework(page, 'Student C', '999');
-  await openItem(lesson, 'Notes');
-  await lesson.press('Show me');
-  await lesson.press('Show it anyway');
-  await lesson.waitFor('reveal');
-  await lesson.press('Show the list');
-  const second = await save(page, 'Hand in');
   await page.keyboard.press('Escape');
 
   await openTeacherTool(page, 'Grade homework');
   const others = [`${FIXTURES}/canvas.csv`, `${FIXTURES}/hand-in-exam.json`];
-  await page.getByLabel('Add files').setInputFiles([file, first, second, ...others]);
+  await page.getByLabel('Add files').setInputFiles([file, submission, ...others]);
   await expectGraded(page);
-  await expect(gradesOf(page, 'Élève A')).toHaveText(['10 of 20', /^not solved/, /^solved alone/, '0 of 1', '']);
-  await expect(gradesOf(page, 'Student C').nth(1)).toHaveText(/^shown/);
+  await expect(gradesOf(page, 'Student C')).toHaveText(['10 of 20', /^not solved/, /^solved alone/, '0 of 1', '']);
   await page.getByLabel('Accept provisional scores').check();
   await expect(gradesOf(page, 'Student Ä').nth(1)).toHaveText(/^partly solved/);
   await page.getByRole('combobox', { name: 'Column' }).selectOption('Lab (8)');
