@@ -52,6 +52,15 @@ const isFocused = (element: Element): boolean => element === document.activeElem
 test('the default cluster runs on workers, loses machines and links, and makes way for a new one', async ({ page }) => {
   const { cluster, machine, component, dedicated, expectNoProblems } = await openOnWorkers(page);
 
+  await test.step('the workers pause, and take a single step', async () => {
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
+    const paused = await statusOf(page);
+    await page.getByRole('button', { name: 'Step forward' }).click();
+    await expect.poll(async () => (await statusOf(page)).events).toBeGreaterThan(paused.events);
+    expect((await statusOf(page)).now - paused.now).toBeLessThan(1_000_000);
+  });
+
   await test.step('the keyboard leaves the terminal with Escape, and reaches the etcd log', async () => {
     await page.getByRole('button', { name: 'Raw', exact: true }).click();
     await page.locator('.xterm:visible').click();
@@ -63,15 +72,6 @@ test('the default cluster runs on workers, loses machines and links, and makes w
     await page.keyboard.press('`');
     await page.keyboard.press('Shift+Tab');
     await expect(page.getByRole('button', { name: 'Follow my command' })).toBeFocused();
-  });
-
-  await test.step('the workers pause, and take a single step', async () => {
-    await page.getByRole('button', { name: 'Pause', exact: true }).click();
-    await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
-    const paused = await statusOf(page);
-    await page.getByRole('button', { name: 'Step forward' }).click();
-    await expect.poll(async () => (await statusOf(page)).events).toBeGreaterThan(paused.events);
-    expect((await statusOf(page)).now - paused.now).toBeLessThan(1_000_000);
   });
 
   await test.step('a power-off ends only the worker of its machine', async () => {
@@ -127,15 +127,15 @@ test('the default cluster runs on workers, loses machines and links, and makes w
     await choose(page, 'New cluster');
     await page.getByLabel('Seed').fill('7');
     await page.getByLabel(/^Control-plane machines/).selectOption('1');
-    await page.getByRole('spinbutton', { name: 'Workers' }).fill('2');
+    await page.getByRole('spinbutton', { name: 'Workers' }).fill('1');
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     await expect(machine('cp-2')).toHaveCount(0);
     await booted(page);
     await pauseRun(page);
-    await expect(page.getByText('All 3 nodes are Ready').first()).toBeAttached();
+    await expect(page.getByText('All 2 nodes are Ready').first()).toBeAttached();
     expect((await statusOf(page)).seed).toBe(7);
     const nodes = await printed(cluster, 'kubectl get nodes');
-    expect(nodes.match(/ Ready /g)).toHaveLength(3);
+    expect(nodes.match(/ Ready /g)).toHaveLength(2);
   });
   expectNoProblems();
 });

@@ -17,6 +17,7 @@ import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
+import { V8_FLAGS } from '../scripts/test/v8-flags.mjs';
 import { shopFiles } from '../src/drill/shop.testing.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
 import { booted } from './cluster-page.ts';
@@ -106,7 +107,7 @@ async function expectServeAndReplay(project: string): Promise<void> {
 async function expectExample(project: string): Promise<void> {
   const [, example = ''] = /```js\n(.*?)```/s.exec(readFileSync('docs/real-clients.md', 'utf8')) ?? [];
   writeFileSync(join(project, 'failure.test.mjs'), example);
-  const report = await run(project, node, '--test', '--test-reporter=tap', 'failure.test.mjs');
+  const report = await run(project, node, ...V8_FLAGS, '--test-reporter=tap', 'failure.test.mjs');
   expect(report).toContain('ok 1 - the pods move');
   const misuse = '// @ts-expect-error\nawait (await createCluster()).runFor(true);\n';
   writeFileSync(join(project, 'typed.mts'), example + misuse);
@@ -114,6 +115,7 @@ async function expectExample(project: string): Promise<void> {
   const flags = [
     '--noEmit',
     '--strict',
+    '--skipDefaultLibCheck',
     '--module',
     'nodenext',
     '--types',

@@ -2,7 +2,8 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { boxOf, choose, openPaused, run, RUNNING_PODS, smallTargets } from './cluster-page.ts';
-import { passTime, passTimeUntil } from './session.ts';
+import { passTimeUntil } from './session.ts';
+import { withoutStandby } from './standby.ts';
 
 /** 853×480 and 683×512 are 1280×720 and 1024×768 at 150% zoom. */
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '650x465', '390x844'];
@@ -39,6 +40,7 @@ function cutAt(page: Page): Promise<string[]> {
 test('panels and dialogs fit every window, and work with the mouse and the keyboard', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));
+  await withoutStandby(page);
   const cluster = await openPaused(page, '#placement=in-thread');
   const edge = (name: string) => page.getByRole('separator', { name });
   const map = page.getByRole('main');
@@ -111,7 +113,7 @@ test('panels and dialogs fit every window, and work with the mouse and the keybo
     const log = page.getByRole('region', { name: 'etcd log' });
     const renewal = log.getByRole('row').filter({ hasText: /Lease .* renewed/ });
     await run(cluster, 'kubectl create deployment many --image=nginx --replicas=12');
-    await passTime(page, 15);
+    await passTimeUntil(log.getByText('12 available'), 3);
     // By then its pods have written more than the log shows.
     await expect(page.locator(RUNNING_PODS)).toHaveCount(12);
     await expect(log).toContainText('Deployment many 12 available');
@@ -122,7 +124,7 @@ test('panels and dialogs fit every window, and work with the mouse and the keybo
     // A low log hides this switch.
     for (let rem = 0; rem < 5; rem++) await edge('Terminal').press('ArrowUp');
     await page.getByRole('checkbox', { name: 'Lease renewals' }).check();
-    await passTimeUntil(renewal);
+    await passTimeUntil(renewal, 2);
     const own = log.getByRole('row').filter({ has: page.getByTitle('you wrote this') });
     await expect(own).toHaveCount(0);
     // Older rows become elements when they come into view.

@@ -1,10 +1,11 @@
 // What only a browser shows of lessons: their layout, their accessibility, a translator and the real editor.
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { BARE, boxOf, dropFault } from './cluster-page.ts';
 import { chooseTab } from './course-page.ts';
 import { lessonFixture, LessonPage, openInEditor } from './lesson-page.ts';
 import { passTimeUntil, pauseRun } from './session.ts';
+import { withoutStandby } from './standby.ts';
 import { expectClockMoves, expectSound, plain, startTranslator } from './translator.ts';
 
 const PANEL = 'section[aria-label="lesson"]';
@@ -15,6 +16,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   const lesson = new LessonPage(page);
   const { panel, story, terminal, target } = lesson;
   const predict = panel.getByRole('button', { name: 'Predict' });
+  await withoutStandby(page);
   await page.goto('./#lesson=silent-machine&placement=in-thread');
   await page.evaluate(startTranslator, 'wrap' as const);
   await lesson.ready();
@@ -34,7 +36,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   await pauseRun(page);
   await expectSound(page);
   await dropFault(lesson, 'power-off', target('machine:worker-2'), { x: 0.3, y: 0.1 });
-  await passTimeUntil(story.filter({ hasText: 'NotReady' }));
+  await passTimeUntil(story.filter({ hasText: 'NotReady' }), 10);
   await lesson.skipToResult();
   await expect.poll(() => plain(panel)).toMatch(/It took [45]\d s\./);
   await pauseRun(page);
