@@ -1,19 +1,26 @@
 // Chromium really has a small heap here, so the tab crashes unless the page stops in time.
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test as base } from '@playwright/test';
 import { GROWING_DEPLOYMENT } from '../src/cluster/growth.testing.ts';
 import { expectAccessible } from './axe-check.ts';
-import { booted, openPaused, run } from './cluster-page.ts';
+import { booted, choose, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
-import { autosavesOf, resumeRun, statusOf } from './session.ts';
+import { autosavesOf, passTime, resumeRun, statusOf } from './session.ts';
 
-test.use({
-  launchOptions: [
-    ({ launchOptions }, use) =>
-      use({ ...launchOptions, args: [...(launchOptions.args ?? []), '--js-flags=--max-old-space-size=256'] }),
-    { scope: 'worker' },
-  ],
-});
+const withHeap = (megabytes: number) =>
+  base.extend({
+    launchOptions: [
+      ({ launchOptions }, use) => {
+        const heap = `--initial-old-space-size=${megabytes / 2} --max-old-space-size=${megabytes}`;
+        const args = launchOptions.args?.map((arg) => (arg.startsWith('--js-flags=') ? `${arg} ${heap}` : arg));
+        return use({ ...launchOptions, args: args ?? [] });
+      },
+      { scope: 'worker' },
+    ],
+  });
+const test = withHeap(256);
+/** The smaller the heap, the fewer Pods it takes to fill it. */
+const tinyHeapTest = withHeap(144);
 
 test('a link to 5,000 workers gets an estimate and a smaller cluster, and a long boot can be cancelled @sweep', async ({
   page,
@@ -37,34 +44,39 @@ test('a link to 5,000 workers gets an estimate and a smaller cluster, and a long
   await expect(page.locator('[data-target^="machine:worker-"]')).toHaveCount(3);
 });
 
-test('a Deployment that outgrows the memory is paused and saved, also after a reload, and can be undone', async ({
-  page,
-}) => {
-  const warning = page.getByRole('dialog', { name: 'Paused: memory is almost full' });
-  const cluster = await openPaused(page);
-  await run(cluster, `echo precious > notes.txt; ${GROWING_DEPLOYMENT}`);
-  await run(cluster, 'kubectl scale deployment web --replicas=50000');
-  await run(cluster, 'kubectl get deployments');
-  await resumeRun(page);
-  await expect(warning).toContainText('Your run and your files are saved in this browser.');
-  await expect(warning).toContainText('before kubectl scale deployment web --replicas=50000');
-  await expect(warning.getByText('The cluster uses an estimated')).toBeFocused();
-  expect((await statusOf(page)).running).toBe(false);
-  expect(String(await autosavesOf(page))).toContain('--replicas=50000');
-  await expectAccessible(page, 'dialog');
-  const saving = page.waitForEvent('download');
-  await button(page, 'Download the run').click();
-  expect(readFileSync(await (await saving).path(), 'utf8')).toContain('--replicas=50000');
+tinyHeapTest(
+  'a Deployment that outgrows the memory is paused and saved, also after a reload, and can be undone',
+  async ({ page }) => {
+    const warning = page.getByRole('dialog', { name: 'Paused: memory is almost full' });
+    const cluster = await openPaused(page, `${ONE_WORKER}&cloud=false`);
+    // The page lags 5 s behind a replay, and until it sees a line start, it takes that line for input to the terminal's previous command.
+    await choose(page, 'New terminal', 'More terminals');
+    await passTime(page, 0.2);
+    await run(cluster, `echo precious > notes.txt; ${GROWING_DEPLOYMENT}`);
+    await page.getByRole('tab', { name: 'Terminal 1' }).click();
+    await run(cluster, 'kubectl scale deployment web --replicas=50000');
+    await run(cluster, 'kubectl get deployments');
+    await resumeRun(page);
+    await expect(warning).toContainText('Your run and your files are saved in this browser.');
+    await expect(warning).toContainText('before kubectl scale deployment web --replicas=50000');
+    await expect(warning.getByText('The cluster uses an estimated')).toBeFocused();
+    expect((await statusOf(page)).running).toBe(false);
+    expect(String(await autosavesOf(page))).toContain('--replicas=50000');
+    await expectAccessible(page, 'dialog');
+    const saving = page.waitForEvent('download');
+    await button(page, 'Download the run').click();
+    expect(readFileSync(await (await saving).path(), 'utf8')).toContain('--replicas=50000');
 
-  await page.reload();
-  await button(page, 'Continue').click();
-  // The run comes back paused, so it may need to grow a little more.
-  await expect(warning.or(page.getByText('It is still paused.')).first()).toBeAttached();
-  if (!(await warning.isVisible())) await resumeRun(page);
-  await warning.getByRole('button', { name: 'Undo' }).click();
-  await expect(page.getByText('Back before: kubectl scale').first()).toBeVisible();
-  await page.waitForFunction(() => window.kubarium.session() !== undefined);
-  await run(cluster, 'cat notes.txt; kubectl get deployment web');
-  await expect(cluster.terminal).toContainText(/precious\s*NAME.*web +0\/0/);
-  await expect(warning).toHaveCount(0);
-});
+    await page.reload();
+    await button(page, 'Continue').click();
+    // The run comes back paused, so it may need to grow a little more.
+    await expect(warning.or(page.getByText('It is still paused.')).first()).toBeAttached();
+    if (!(await warning.isVisible())) await resumeRun(page);
+    await warning.getByRole('button', { name: 'Undo' }).click();
+    await expect(page.getByText('Back before: kubectl scale').first()).toBeVisible();
+    await page.waitForFunction(() => window.kubarium.session() !== undefined);
+    await run(cluster, 'cat notes.txt; kubectl get deployment web');
+    await expect(cluster.terminal).toContainText(/precious\s*NAME.*web +0\/0/);
+    await expect(warning).toHaveCount(0);
+  },
+);
