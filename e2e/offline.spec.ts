@@ -3,17 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { devices, expect, test, type Page } from '@playwright/test';
 import type { Step } from '../src/ui/saved-work/offline.ts';
-import {
-  BARE,
-  booted,
-  boxOf,
-  choose,
-  closeAllPages,
-  expectBelowMap,
-  ONE_WORKER,
-  openCluster,
-  openPaused,
-} from './cluster-page.ts';
+import { BARE, booted, boxOf, choose, closeAllPages, expectBelowMap, ONE_WORKER, openCluster } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
 import { serveDist } from './serve-dist.ts';
 import { pauseRun } from './session.ts';
@@ -71,6 +61,14 @@ const keptBytes = (page: Page): Promise<number> =>
     return blobs.reduce((sum, blob) => sum + (blob?.size ?? 0), 0);
   });
 
+const keptPages = (page: Page): Promise<unknown[]> =>
+  page.evaluate(async () => {
+    const cache = await caches.open((await caches.keys()).at(-1) ?? '');
+    const requests = (await cache.keys()).filter(({ url }) => !url.includes('/assets/'));
+    const texts = await Promise.all(requests.map(async (request) => (await cache.match(request))?.text()));
+    return texts.filter((text) => text?.startsWith('<!doctype html>'));
+  });
+
 /** Gives the page a clock that the test moves, and the latest start. Returns the page's requests for downloads. */
 async function watchSteps(page: Page): Promise<() => Promise<number>> {
   // The test's clock replaces `performance`, but the page needs its list of loaded files.
@@ -116,6 +114,13 @@ test('after the first visit the page boots a cluster without a server, and a new
     await isWhole(page);
     const first = await keptBuilds(page);
     expect(first).toHaveLength(1);
+    await test.step('the copy has every page, and is no larger than promised', async () => {
+      // The page, the dashboard, the frame for slides and the page of a class.
+      expect(await keptPages(page)).toHaveLength(4);
+      await openChoice(page);
+      const [, promised] = /up to (\d+)\sMB/.exec(await choiceOf(page).innerText()) ?? [];
+      expect(await keptBytes(page)).toBeLessThanOrEqual(Number(promised) * MB);
+    });
     const oldTab = await page.context().newPage();
     await oldTab.goto(`${served.url}dashboard.html`);
     const dashboard = await oldTab.title();
@@ -160,22 +165,6 @@ test('after the first visit the page boots a cluster without a server, and a new
     served.close();
     await rm(dist, { recursive: true, force: true });
   }
-});
-
-test('the offline copy has every page, and is no larger than promised', async ({ page }) => {
-  await openPaused(page, BARE);
-  await isWhole(page);
-  const kept = await page.evaluate(async () => {
-    const [name = ''] = await caches.keys();
-    const cache = await caches.open(name);
-    const pages = await Promise.all((await cache.keys()).map(async (request) => (await cache.match(request))?.text()));
-    return pages.filter((text) => text?.startsWith('<!doctype html>'));
-  });
-  // The page, the dashboard, the frame for slides and the page of a class.
-  expect(kept).toHaveLength(4);
-  await openChoice(page);
-  const [, promised] = /up to (\d+)\sMB/.exec(await choiceOf(page).innerText()) ?? [];
-  expect(await keptBytes(page)).toBeLessThanOrEqual(Number(promised) * MB);
 });
 
 test('the copy starts late, and goes on in small steps @sweep', async ({ page }) => {
