@@ -1,4 +1,4 @@
-// A Pod serves a hostile page, and a real listener on loopback counts the connections that get out.
+// A container on the laptop serves a hostile page, and a real listener on loopback counts the connections that get out.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { expect, test, type Page } from '@playwright/test';
@@ -6,12 +6,13 @@ import { unzipSync } from 'fflate';
 import { scormPackage } from '../src/course/homework/scorm-package.ts';
 import { listenLocally } from '../src/gateway/listen.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
-import { boxOf, ONE_WORKER, openPaused, pasteLine, run } from './cluster-page.ts';
+import { NOTES } from './class-page.ts';
+import { BARE, boxOf, openPaused, pasteLine, run } from './cluster-page.ts';
 import { driveFirefox, type DrivenBrowser } from './firefox.ts';
 import { half, hostilePage, loads } from './hostile-page.ts';
 import { serveDist } from './serve-dist.ts';
 import { passTime, passTimeUntil } from './session.ts';
-import { fileUrl, LESSON } from './single-file.ts';
+import { fileUrl } from './single-file.ts';
 import { openWebKit } from './webkit.ts';
 
 declare global {
@@ -50,7 +51,7 @@ function openBrowser(name: string, page: Page): DrivenBrowser | Promise<DrivenBr
 /** Writes a course page that plays a SCORM package, and returns its folder. */
 function writeCourse(): string {
   const files = unzipSync(
-    scormPackage(readFileSync('dist/kubarium.html', 'utf8'), { title: 'Homework', items: [{ text: LESSON }] }),
+    scormPackage(readFileSync('dist/kubarium.html', 'utf8'), { title: 'Homework', items: [{ text: NOTES }] }),
   );
   const page = `<body style="margin: 0"><script>${readFileSync('node_modules/scorm-again/dist/scorm12.js', 'utf8')}</script>
     <script>API = new Scorm12API({}); API.loadFromJSON({ cmi: { core: { student_id: 'A', student_name: 'A, Student' } } })</script>
@@ -73,21 +74,9 @@ async function serveAndOpen([html, site]: readonly string[]): Promise<void> {
   const session = (window.course ?? window).kubarium.session();
   const type = (input: object) =>
     session?.input({ kind: 'text', process: 'laptop/terminal', text: JSON.stringify({ session: 1, ...input }) });
-  const container = {
-    name: 'web',
-    image: 'nginx',
-    volumeMounts: [{ name: 'page', mountPath: '/usr/share/nginx/html' }],
-  };
-  const spec = { containers: [container], volumes: [{ name: 'page', configMap: { name: 'page' } }] };
-  await type({ kind: 'file', path: 'index.html', text: html });
-  const lines = [
-    'kubectl create configmap page --from-file=index.html',
-    `kubectl run web --image=nginx --overrides='${JSON.stringify({ spec })}'`,
-    'kubectl wait pod/web --for=condition=Ready --timeout=2m',
-    `kubectl port-forward web 8080:80 & sleep 2`,
-    `open ${site}`,
-  ];
-  await type({ kind: 'line', text: lines.join('; ') });
+  await type({ kind: 'file', path: 'site/index.html', text: html });
+  const serve = 'docker run -d -p 8080:80 -v ~/site:/usr/share/nginx/html nginx';
+  await type({ kind: 'line', text: `${serve}; sleep 2; open ${site}` });
 }
 
 /** Runs in the page. Like `passTime`, in any browser and inside a course's frame. */
@@ -178,7 +167,7 @@ for (const name of ['Chromium', 'Firefox', 'WebKit'])
       }).on('connection', () => leaks.push('connection'));
       const listener = `http://127.0.0.1:${await listenLocally(server, 0)}`;
       try {
-        await browser.goto(new URL(ONE_WORKER, place === 'in the single file' ? fileUrl() : served.url));
+        await browser.goto(new URL(BARE, place === 'in the single file' ? fileUrl() : served.url));
         if (isScorm) await expect.poll(() => browser.evaluate(startHomework), SLOWLY).toBe(true);
         const status = () => browser.evaluate(() => (window.course ?? window).kubarium?.session()?.status());
         await expect.poll(status, SLOWLY).toMatchObject({ running: true, speed: 1 });
@@ -215,7 +204,7 @@ const IMAGE = {
 };
 
 test('a page that reloads every second can still be read, filled in and left by keyboard', async ({ page }) => {
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await openPaused(page, BARE);
   const pane = page.getByRole('complementary', { name: 'browser' });
   const frame = pane.frameLocator('iframe');
   const [heading, name] = [frame.getByRole('heading'), frame.getByLabel('Name')];
@@ -223,11 +212,8 @@ test('a page that reloads every second can still be read, filled in and left by 
     (text) => window.kubarium.session()?.input({ kind: 'text', process: 'laptop/terminal', text }),
     JSON.stringify({ session: 1, kind: 'file', path: 'form.yaml', text: JSON.stringify(IMAGE) }),
   );
-  await run(
-    cluster,
-    `docker push form.yaml; kubectl run web --image=${IMAGE.image}; kubectl wait pod/web --for=condition=Ready`,
-  );
-  await pasteLine(page, `kubectl port-forward web 8080:80 & sleep 2; open ${SITE}`);
+  await run(cluster, 'docker push form.yaml');
+  await pasteLine(page, `docker run -d -p 8080:80 ${IMAGE.image}; sleep 2; open ${SITE}`);
   await passTimeUntil(heading);
   const entries = await page.evaluate(() => history.length);
 
