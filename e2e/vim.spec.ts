@@ -1,5 +1,6 @@
+// The real editor in vim's mode. page/kubectl-edit.full.test.ts covers the editing of objects.
 import { expect, test, type Page } from '@playwright/test';
-import { ONE_WORKER, openCluster, run } from './cluster-page.ts';
+import { BARE, openCluster, run } from './cluster-page.ts';
 import { autosavesOf, recordingOf } from './session.ts';
 
 /** Types without waiting for the page. Keys such as `{Escape}` stand in braces. */
@@ -10,7 +11,7 @@ async function type({ keyboard }: Page, keys: string): Promise<void> {
 
 test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }) => {
   // Keys arrive while earlier commands are still at work, so the clock runs.
-  const cluster = await openCluster(page, ONE_WORKER);
+  const cluster = await openCluster(page, BARE);
   const { terminal } = cluster;
   const vim = page.getByRole('group', { name: 'vim' });
   const text = page.locator('[data-editor] .view-lines');
@@ -57,28 +58,26 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await expect(terminal).toContainText(/\[\s+c\s+draft1\s*laptop/);
   });
 
-  await test.step('kubectl edit reopens an invalid edit', async () => {
-    await run(cluster, 'k create ns n; k config set-context --current --namespace n; k -n n create cm colours');
-    await type(page, 'k edit cm c{Tab}\nGodata: [{Escape}:wq\n');
+  await test.step('Save and close works in insert mode, and writes nothing without a change', async () => {
+    await type(page, 'vi e\n');
     await expect(vim).toBeVisible();
-    await expect(text).toContainText('was not valid');
-    await type(page, 'G$s{a: b}');
+    await page.getByRole('button', { name: 'Save and close' }).click();
+    await expect(vim).toHaveCount(0);
+    await type(page, 'cat e; vi e\nix{Escape}G$s{a: b}');
     await expect(vim).toContainText('INSERT');
     await page.getByRole('button', { name: 'Save and close' }).click();
-    await expect(terminal).toContainText(/configmap\/colours edited\s*laptop/);
-    await type(page, 'k edit cm colours\n');
-    await expect(vim).toBeVisible();
-    await page.getByRole('button', { name: 'Save and close' }).click();
-    await expect(terminal).toContainText(/Edit cancelled, no changes made.\s*laptop/);
+    await expect(vim).toHaveCount(0);
+    await type(page, 'cat e\n');
+    await expect(terminal).toContainText(/No such file.*\{a: b\}\s*laptop/s);
   });
 
   await test.step('a failed write over ssh keeps the text', async () => {
     await page.getByText('Work', { exact: true }).click();
     await run(cluster, 'ssh cp-1');
-    await type(page, 'sudo vi /etc/kub{Tab}m{Tab}kube-s{Tab}\nO#mine{Escape}:wq no/x\n');
+    await type(page, 'sudo vi /et{Tab}hostn{Tab}\nO#mine{Escape}:wq no/x\n');
     await expect(vim).toContainText('E212');
     await type(page, ':wq!\n');
-    await type(page, 'grep -h mine /etc/k*/m*/*\n');
+    await type(page, 'grep mine /etc/hostname\n');
     await expect(terminal).toContainText(/#mine\s*cp-1/);
   });
 
@@ -100,8 +99,9 @@ test('vim, Ctrl-R and Tab keep up with someone who types ahead', async ({ page }
     await expect(closer).toHaveCount(0);
   });
 
-  await test.step('Ctrl-C, Tab and vi work in a container, two shells away', async () => {
-    await run(cluster, 'kubectl run -it box --image=busybox');
+  await test.step('Ctrl-C, Tab and vi work in a container', async () => {
+    await run(cluster, 'exit');
+    await run(cluster, 'docker run -it busybox');
     await type(page, 'clear; sleep 999\n');
     await expect(terminal).not.toContainText('cp-1');
     await type(page, '{Control+c}');
