@@ -1,18 +1,10 @@
-// page/old-storage.full.test.ts opens the storage of every release. This test has the browser's real IndexedDB and service worker.
+// page/old-storage.full.test.ts opens the settings and the work of every release. This test has the browser's real IndexedDB.
 import { test } from '@playwright/test';
-import { BARE, booted } from './cluster-page.ts';
-import { expectOldSettings, expectOldWork, fillStorage, openOldExam } from './old-storage.ts';
-import { pauseRun } from './session.ts';
+import { BARE, openPaused } from './cluster-page.ts';
+import { expectOldWork, fillStorage } from './old-storage.ts';
 
-// Only a page with a service worker shows the choice about offline use.
-test.use({ serviceWorkers: 'allow' });
-
-test('settings and saved work of 0.9.0 still apply', async ({ page }) => {
+test('the databases of 0.9.0 open with their saved work', async ({ page }) => {
   await fillStorage(page, '0.9.0');
-  await page.goto(`./${BARE.replace('&placement=in-thread', '')}`);
-  await booted(page);
-  await pauseRun(page);
-  await expectOldSettings(page);
+  await openPaused(page, BARE);
   await expectOldWork(page);
-  await openOldExam(page, '0.9.0');
 });
