@@ -17,9 +17,15 @@ async function expectInView(...elements: Locator[]): Promise<void> {
   for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.9 });
 }
 
+/** Taps are aimed at the last drawn frame, so one that comes before the first frame at the new size can be lost. */
+async function resize(page: Page, size: typeof PHONE): Promise<void> {
+  await page.setViewportSize(size);
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+}
+
 async function expectAtBothSizes(page: Page, ...elements: Locator[]): Promise<void> {
   await expectInView(...elements);
-  await page.setViewportSize(page.viewportSize()?.width === PHONE.width ? ZOOMED : PHONE);
+  await resize(page, page.viewportSize()?.width === PHONE.width ? ZOOMED : PHONE);
   await expectInView(...elements);
 }
 
@@ -46,7 +52,7 @@ test('the inspector leaves the selection and the result of a fault in view', asy
   await expectInView(button(page, 'Power off worker-1'));
 
   await test.step('at 400%, the page scrolls down to its tabs', async () => {
-    await page.setViewportSize({ width: 320, height: 256 });
+    await resize(page, { width: 320, height: 256 });
     await page.mouse.move(160, 20);
     await page.mouse.wheel(0, 1_000);
     await expectInView(page.getByRole('tab', { name: 'Lesson' }));
@@ -54,7 +60,7 @@ test('the inspector leaves the selection and the result of a fault in view', asy
   });
 
   await test.step('a zoomed map pans to the focus', async () => {
-    await page.setViewportSize({ width: 1280, height: 720 });
+    await resize(page, { width: 1280, height: 720 });
     await expect(page.locator('.react-flow')).toBeVisible();
     for (let step = 0; step < 3; step++) await page.keyboard.press('+');
     await expect(visitors).not.toBeInViewport();
@@ -96,9 +102,11 @@ test('the inspector leaves the selection and the result of a fault in view', asy
 
 test('the first lesson shows everything that it points at', async ({ page }) => {
   const lesson = new LessonPage(page);
+  const tab = page.getByRole('tab', { name: 'Lesson' });
   const next = async (): Promise<void> => {
     await lesson.waitFor('reveal');
-    await page.getByRole('tab', { name: 'Lesson' }).tap();
+    await tab.tap();
+    await expect(tab).toHaveAttribute('aria-selected', 'true');
     await lesson.press('Next');
   };
   await lesson.open('tour');
