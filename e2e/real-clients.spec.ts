@@ -23,7 +23,7 @@ import {
 import { openProxy } from './kubectl-proxy.ts';
 import { waitForOutput } from './processes.ts';
 import { replayInNode } from './replay.ts';
-import { autosavesOf, passTime, recordingOf, resumeRun, statusOf } from './session.ts';
+import { autosavesOf, passTime, pauseRun, recordingOf, resumeRun, statusOf } from './session.ts';
 
 const clients = '.cache/clients';
 const kubectlPath = process.env['KUBECTL'] ?? join(clients, 'kubectl');
@@ -102,14 +102,14 @@ async function showsRealCluster(context: BrowserContext, kubeconfig: string): Pr
   const proxy = await openProxy(kubectlPath, kubeconfig);
   const page = await context.newPage();
   await page.goto(`${proxy.url}/static/dashboard.html`);
-  await page.getByRole('row', { name: /web Deployment 4\/4 ready/ }).click();
+  await page.getByRole('row', { name: /web Deployment 2\/2 ready/ }).click();
   await expect(page.getByRole('button', { name: 'Describe' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Delete' })).toHaveCount(0);
   await page.getByLabel('Allow changes').check();
   await expect(page.getByRole('button', { name: 'Delete' })).toBeVisible();
   // The overview's ten watches must leave this request one of the browser's six connections.
   await page.getByRole('button', { name: /^Scale/ }).click();
-  await expect(page.getByLabel('replicas')).toHaveValue('4');
+  await expect(page.getByLabel('replicas')).toHaveValue('2');
   await page.close();
   proxy.close();
 }
@@ -119,7 +119,8 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&placement=workers');
+  const cluster = await openCluster(page, '#controlPlanes=1&workers=1&cloud=false&placement=workers');
+  await pauseRun(page);
   await expect(cluster.target('machine:door')).toHaveCount(0);
   const kubeconfig = await connectDialog(page, 'yours');
   expect(statSync(kubeconfig).mode & 0o777).toBe(0o600);
@@ -139,15 +140,16 @@ test('a real kubectl changes the cluster in the page, and the recording replays 
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(readFileSync(kubeconfig, 'utf8'));
   await page.keyboard.press('Escape');
 
+  await resumeRun(page);
   const shell = new Shell(kubeconfig);
-  expect(await shell.kubectl('create', 'deployment', 'web', '--image=nginx', '--replicas=4')).toEqual({
+  expect(await shell.kubectl('create', 'deployment', 'web', '--image=nginx', '--replicas=2')).toEqual({
     code: 0,
     text: 'deployment.apps/web created\n',
   });
   await expect(page.getByRole('button', { name: /^Connect kubectl, \d+ connected/ })).toBeVisible();
   await expect(cluster.target('machine:door')).toContainText('your kubectl');
   expect((await shell.kubectl('rollout', 'status', 'deploy/web', '--timeout=300s')).text).toContain('successfully');
-  await expect(page.locator(RUNNING_PODS)).toHaveCount(4);
+  await expect(page.locator(RUNNING_PODS)).toHaveCount(2);
   const [pod = ''] = (await shell.kubectl('get', 'pods', '-o', 'name')).text.split('\n');
   expect((await shell.kubectl('exec', pod.replace('pod/', ''), '--', 'echo', 'from inside')).text).toBe(
     'from inside\n',

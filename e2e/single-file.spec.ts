@@ -15,7 +15,7 @@ test.afterAll(closeAllPages);
 
 async function runWorkers(page: Page): Promise<void> {
   const problems = watchProblems(page);
-  await page.goto(`${fileUrl()}#controlPlanes=1&workers=1&placement=workers`);
+  await page.goto(`${fileUrl()}#controlPlanes=1&workers=1&cloud=false&placement=workers`);
   await booted(page);
   await pauseRun(page);
   const { terminal, target } = clusterOf(page);

@@ -18,7 +18,7 @@ const SHOP = [
 
 test('the slider starts a traffic spike, failures pile up, and a chart leads to a moment', async ({ page }) => {
   const { problems } = new LessonPage(page);
-  const cluster = await openPaused(page, ONE_WORKER);
+  const cluster = await openPaused(page, `${ONE_WORKER}&cloud=false`);
   await run(cluster, SHOP);
   await page.getByRole('tab', { name: 'Apps' }).click();
   const card = page.locator('[data-card="visitors"]');
