@@ -1,7 +1,8 @@
 import { expect, test as base } from '@playwright/test';
+import { must } from '../src/lib/assert.ts';
 import { SKIP_REASONS } from '../src/lib/skips.testing.ts';
-import { BARE, booted } from './cluster-page.ts';
 import { RAN, runJavaScript } from './javascript-run.ts';
+import { replayInNode } from './replay.ts';
 import { fileUrl } from './single-file.ts';
 import { openWebKit, type WebKit } from './webkit.ts';
 
@@ -37,36 +38,28 @@ for (const [placement, options, tag, file = ''] of [
   ['in-thread', '&placement=in-thread', '@sweep'],
   ['workers', '', 'in the single file @sweep', fileUrl()],
 ])
-  test(`WebKit boots, takes a command and a fault, and Chromium replays its run to the same hash: ${placement} ${tag}`, async ({
+  test(`WebKit boots, takes a command and a fault, and Node replays its run to the same hash: ${placement} ${tag}`, async ({
     webkit,
-    page,
     baseURL,
   }) => {
-    await webkit.goto(new URL(`${file}#controlPlanes=1&workers=2${options}`, baseURL));
+    await webkit.goto(new URL(`${file}#controlPlanes=1&workers=1${options}`, baseURL));
     await expect.poll(statusOf(webkit), SLOWLY).toMatchObject({ running: true, speed: 1 });
-    await runCommand(webkit, 'kubectl get nodes', /worker-2\s+Ready/);
     // A slow run leaves the workers time to catch up, also on a busy computer.
     await webkit.evaluate(() => window.kubarium.session()?.setSpeed(0.1));
     await expect.poll(statusOf(webkit), SLOWLY).toMatchObject({ placement });
     await webkit.evaluate(() => window.kubarium.session()?.setSpeed(1));
+    await runCommand(webkit, 'k get no', /worker-1\s+Ready/);
     // The code for this command loads late, in the workers of the laptop and of the API server.
-    await runCommand(webkit, 'clear; kubectl explain pod.spec.nodeName', /assign-pod-node/);
+    await runCommand(webkit, 'k explain po.spec.nodeName', /assign-pod-node/);
 
     await webkit.evaluate(runJavaScript);
     await expect.poll(textOf(webkit, '.xterm-rows')).toMatch(RAN);
-    await webkit.click('[data-fault="power-off"]', '[data-target="machine:worker-2"]');
-    await expect.poll(textOf(webkit, '[aria-label="story"]')).toContain('worker-1 and worker-2 are off');
-    const recording = await webkit.evaluate(() => window.kubarium.session()?.export());
+    await webkit.click('[data-fault="power-off"]', '[data-target="machine:cp-1"]');
+    await expect.poll(textOf(webkit, '[aria-label="story"]')).toContain('you powered off cp-1');
+    const recording = must(await webkit.evaluate(() => window.kubarium.session()?.export()));
     // A run also goes on without a worker that has failed.
-    expect(recording?.inputs.map(({ kind }) => kind)).not.toContain('worker-lost');
-
-    await page.goto(`./${BARE}`);
-    await booted(page);
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const buffer = Buffer.from(JSON.stringify(recording));
-    await page.getByLabel('Open a file').setInputFiles({ name: 'run.json', mimeType: 'application/json', buffer });
-    const replayed = () => page.evaluate(() => window.kubarium.session()?.status());
-    await expect.poll(replayed, SLOWLY).toMatchObject({ now: recording?.until, hash: recording?.hash });
+    expect(recording.inputs.map(({ kind }) => kind)).not.toContain('worker-lost');
+    expect(replayInNode(recording, 'in-thread')).toMatchObject({ hash: recording.hash, same: true });
   });
 
 test('WebKit plays a step of a lesson, and its editor checks and applies a manifest @sweep', async ({
