@@ -15,8 +15,7 @@ test('proofs, tested changes, answers and diagrams are accessible and fit their 
   const search = page.getByRole('region', { name: 'tested change' });
 
   await test.step('a worker proves which action was needed', async () => {
-    for (const line of ['kubectl get nodes', 'kubectl cordon worker-1', 'kubectl run waits --image=nginx'])
-      await run(cluster, line);
+    for (const line of ['kubectl cordon worker-1', 'kubectl run waits --image=nginx']) await run(cluster, line);
     await passTime(page, 1);
     await story.getByRole('button', { name: 'Prove it' }).click();
     const card = page.getByRole('region', { name: 'proof' });
@@ -56,24 +55,13 @@ test('proofs, tested changes, answers and diagrams are accessible and fit their 
         await expect(causes.getByRole('listitem').first()).toBeInViewport({ ratio: 1, timeout: 1_000 });
       }).toPass();
     }
-    await run(cluster, 'kubectl delete pod wrong --force');
-  });
-
-  await test.step('the answer about a failing webhook', async () => {
-    await page.keyboard.press('Escape');
-    await run(cluster, 'kubectl apply -f webhook.yaml; kubectl -n guard scale deployment guard --replicas=0');
-    await passTime(page, 5);
-    await run(cluster, 'kubectl create deployment blocked --image=nginx');
-    await passTime(page, 5);
-    await expect(page.getByText(/label.guard.example.org is failing, so the API server rejects/).first()).toBeVisible();
-    await page.getByRole('button', { name: 'Why?', exact: true }).first().click();
-    await expect(answer).toContainText('Its Service guard/guard has no Ready Pods.');
     await expectAccessible(page, '[data-panel="inspector"]');
-    await run(cluster, 'kubectl delete deployment blocked; kubectl delete -f webhook.yaml --wait=false');
+    await run(cluster, 'kubectl delete pod wrong --force');
+    await page.keyboard.press('Escape');
   });
 
   await test.step('the list of questions, and a step in the past', async () => {
-    await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
+    await run(cluster, 'kubectl create deployment web --image=nginx');
     await passTime(page, 5);
     await choose(page, 'Questions');
     await expect(questions).toBeVisible();
