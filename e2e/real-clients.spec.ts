@@ -289,15 +289,13 @@ test.describe('in a browser that has never had the token', () => {
     await page.goto(`${server}${BARE}`);
     await expectGateway('yours');
     expect(page.url()).toBe(`${origin}/${BARE}`);
-    await page.reload();
-    await expectGateway('yours');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     await page.getByRole('button', { name: 'Copy a link' }).click();
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain(`${origin}/#`);
     expect(JSON.stringify(await recordingOf(page))).not.toContain(token);
 
-    // An outdated address from the browser's history must not replace the working token.
+    // A later visit has the stored token, which an outdated address from the browser's history must not replace.
     await page.evaluate(() => navigator.serviceWorker.ready);
     const tab = await page.context().newPage();
     await tab.goto(`${origin}/?token=outdated${BARE}`);
