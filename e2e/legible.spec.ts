@@ -1,22 +1,17 @@
 // No word is cut or covered in any example. With PICTURES=folder, each checked moment is saved as a screenshot.
 import { expect, test, type Page } from '@playwright/test';
-import { exampleNamed, EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts';
+import { EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts';
 import { closeAllPages } from './cluster-page.ts';
 import { illegibleText } from './legible.ts';
 import { passTime } from './session.ts';
 import { withoutStandby } from './standby.ts';
 
 const PICTURES = process.env['PICTURES'];
+const MAIN_CASES = ['rolling-update', 'checkout'];
 const VIEWS = { machines: 'Machines', apps: 'Apps', calls: 'Calls' } as const;
 const SMALL = { width: 1280, height: 720 };
 const LARGE = { width: 1920, height: 1080 };
 const SECONDS_PER_STEP = 12;
-
-interface Options {
-  /** Parameters of the address that replace the default cluster's. */
-  readonly machines?: string;
-  readonly views?: readonly string[];
-}
 
 // The examples share a page, because a hub whose code is already compiled boots a cluster much faster.
 let shared: Page;
@@ -27,9 +22,9 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(closeAllPages);
 
-async function open(page: Page, example: Example, machines: string): Promise<void> {
+async function open(page: Page, example: Example): Promise<void> {
   const previous = await page.$('main');
-  await page.goto(`./#example=${example.name}&seed=1&placement=in-thread&${machines}`);
+  await page.goto(`./#example=${example.name}&seed=1&placement=in-thread`);
   await previous?.waitForElementState('hidden');
   await expect(page.getByRole('region', { name: 'example' })).toHaveAttribute('aria-busy', 'false');
   await passTime(page, 5);
@@ -51,11 +46,11 @@ async function check(page: Page, moment: string): Promise<string[]> {
   return faults.map((fault) => `${moment}: ${fault}`);
 }
 
-async function checkViews(page: Page, views: readonly string[], moment: string): Promise<string[]> {
+async function checkViews(page: Page, moment: string): Promise<string[]> {
   const faults: string[] = [];
   for (const size of [LARGE, SMALL]) {
     await page.setViewportSize(size);
-    for (const view of views) {
+    for (const view of Object.values(VIEWS)) {
       await showView(page, view);
       faults.push(...(await check(page, `${moment}, ${view}, ${size.width}`)));
     }
@@ -66,11 +61,10 @@ async function checkViews(page: Page, views: readonly string[], moment: string):
 const inject = (page: Page, command: string): Promise<unknown> =>
   page.evaluate((command) => window.kubarium.session()?.input({ kind: 'fault', command }), command);
 
-async function expectLegible(page: Page, example: Example, options: Options = {}): Promise<void> {
+async function expectLegible(page: Page, example: Example): Promise<void> {
   const { name, mode, steps } = example;
-  const { machines = '', views = Object.values(VIEWS) } = options;
-  await open(page, example, machines);
-  const faults = await checkViews(page, views, `${name}, healthy`);
+  await open(page, example);
+  const faults = await checkViews(page, `${name}, healthy`);
   if (steps.length > 0) await showView(page, VIEWS[mode]);
   for (const [i] of steps.entries()) {
     await page.getByRole('button', { name: /^Try:/ }).dispatchEvent('click');
@@ -84,10 +78,10 @@ async function expectLegible(page: Page, example: Example, options: Options = {}
   if (!hasLostMachine) await inject(page, `power-off ${lost}`);
   await inject(page, `latency 1500ms ${slow} for 10m`);
   await passTime(page, 15);
-  faults.push(...(await checkViews(page, views, `${name}, broken`)));
+  faults.push(...(await checkViews(page, `${name}, broken`)));
   // By now the cluster has noticed, and the Pods show it.
   await passTime(page, 45);
-  faults.push(...(await checkViews(page, views, `${name}, NotReady`)));
+  faults.push(...(await checkViews(page, `${name}, NotReady`)));
   expect(faults).toEqual([]);
 }
 
@@ -132,13 +126,7 @@ test('the check finds planted faults, and none in the opening, healthy or broken
   await expectLegible(page, OPENING);
 });
 
-// The opening has shown the default cluster in every view, with the same shop as in the rolling update.
-for (const [name, views] of [
-  ['rolling-update', [VIEWS.apps]],
-  ['checkout', Object.values(VIEWS)],
-] as const)
-  test(`${name} is legible with one control plane, healthy and broken`, () =>
-    expectLegible(shared, exampleNamed(name) as Example, { machines: 'controlPlanes=1', views }));
-
-for (const example of EXAMPLES)
-  test(`${example.name} is legible, healthy and broken @sweep`, () => expectLegible(shared, example));
+for (const example of EXAMPLES) {
+  const tag = MAIN_CASES.includes(example.name) ? '' : ' @sweep';
+  test(`${example.name} is legible, healthy and broken${tag}`, () => expectLegible(shared, example));
+}
