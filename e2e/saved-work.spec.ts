@@ -1,5 +1,5 @@
 // The browser's real storage and the real editor. page/autosave.full.test.ts and page/saved-lessons.full.test.ts cover the rest.
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { BARE, continueAfterReload, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { chooseTab, openTeacherTool } from './course-page.ts';

@@ -1,6 +1,6 @@
 // The clipboard, the focus, the layout and the accessibility of sharing. page/share.full.test.ts covers what links and files contain.
 import { readFile } from 'node:fs/promises';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { BARE, dropFile, openPaused, run } from './cluster-page.ts';
 import { button, ofAnotherBuild, SECRET, sharedRunCard } from './saved-runs.ts';

@@ -54,7 +54,7 @@ export async function startApplication(run: DrillRun, application: Application):
   const startups = new Map(standIns.map(({ image, startup }) => [image, parseDuration(startup)]));
   // Without a readiness probe, a pod is Ready before its program listens or crashes.
   const hasSettled = (stored: StoredObject): boolean => {
-    const pod = readAs('pods', stored);
+    const pod = objectOf(stored) as Pod;
     // The workload's status still counts a Pod for a moment after it has crashed.
     if (isPodActive(pod) && !isPodReady(pod)) return false;
     return statusesOf(pod).every(({ image, state }) => {
