@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test as base } from '@playwright/test';
 import { GROWING_DEPLOYMENT } from '../src/cluster/growth.testing.ts';
 import { expectAccessible } from './axe-check.ts';
-import { booted, choose, ONE_WORKER, openPaused, run } from './cluster-page.ts';
+import { booted, ONE_WORKER, openPaused, run } from './cluster-page.ts';
 import { button } from './saved-runs.ts';
-import { autosavesOf, passTime, resumeRun, statusOf } from './session.ts';
+import { autosavesOf, resumeRun, statusOf } from './session.ts';
 
 const withHeap = (megabytes: number) =>
   base.extend({
@@ -49,11 +49,7 @@ tinyHeapTest(
   async ({ page }) => {
     const warning = page.getByRole('dialog', { name: 'Paused: memory is almost full' });
     const cluster = await openPaused(page, `${ONE_WORKER}&cloud=false`);
-    // The page lags 5 s behind a replay, and until it sees a line start, it takes that line for input to the terminal's previous command.
-    await choose(page, 'New terminal', 'More terminals');
-    await passTime(page, 0.2);
     await run(cluster, `echo precious > notes.txt; ${GROWING_DEPLOYMENT}`);
-    await page.getByRole('tab', { name: 'Terminal 1' }).click();
     await run(cluster, 'kubectl scale deployment web --replicas=50000');
     await run(cluster, 'kubectl get deployments');
     await resumeRun(page);
@@ -72,6 +68,7 @@ tinyHeapTest(
     // The run comes back paused, so it may need to grow a little more.
     await expect(warning.or(page.getByText('It is still paused.')).first()).toBeAttached();
     if (!(await warning.isVisible())) await resumeRun(page);
+    await expect(warning).toContainText('before kubectl scale');
     await warning.getByRole('button', { name: 'Undo' }).click();
     await expect(page.getByText('Back before: kubectl scale').first()).toBeVisible();
     await page.waitForFunction(() => window.kubarium.session() !== undefined);

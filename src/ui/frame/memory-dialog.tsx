@@ -1,4 +1,5 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
 import { defaultTopology, parseTopology } from '../../cluster/topology.ts';
 import { humanBytes } from '../../lib/human-bytes.ts';
 import type { UserAction } from '../../proof/actions.ts';
@@ -76,6 +77,8 @@ function AlmostFull({ warning, isOwnRun }: Props): ReactNode {
   const page = usePage();
   const run = useRun();
   const { work } = run;
+  // The trace tells where each command began, and its last part arrives after the pause.
+  useStore(run.trace, ({ live }) => live.status.now);
   const lastChange = isOwnRun
     ? actionsIn(run).findLast(({ at, isReadOnly }) => !isReadOnly && at > work.setUpUntil)
     : undefined;
