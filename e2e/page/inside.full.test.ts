@@ -1,11 +1,14 @@
 // Stepping through a cutaway and sharing it. src/ui/inside/models.full.test.ts checks what the cutaways say.
-import { openPaused, run, SMALL } from '../cluster-page.ts';
+import { run, SMALL } from '../cluster-page.ts';
 import { passTime } from '../session.ts';
 import { applyFault } from './actions.ts';
 import { expect, test } from './harness/index.ts';
+import { openShortRun } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
 test('the Pod that the user is stepping through stays on the screen, and in a shared link', async ({ page }) => {
-  const cluster = await openPaused(page, SMALL);
+  const cluster = await openShortRun(page, SMALL);
+  await disableUndo(page);
   const caption = page.locator('figcaption');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await run(cluster, 'kubectl run web --image=nginx');

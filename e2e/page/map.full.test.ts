@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
-import { openPaused, run, RUNNING_PODS, showPanel } from '../cluster-page.ts';
-import { passTime, passTimeUntil, resumeRun } from '../session.ts';
+import { run, RUNNING_PODS, showPanel, SMALL, type ClusterPage } from '../cluster-page.ts';
+import { passTime, passTimeUntil, pauseRun, resumeRun } from '../session.ts';
 import { expect, test } from './harness/index.ts';
+import { openShortRun } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
-async function openMap(page: Page) {
-  const cluster = await openPaused(page);
+function partsOf(page: Page) {
   const map = page.getByRole('main');
   const inspector = page.getByRole('complementary', { name: 'inspector' });
   return {
-    cluster,
     map,
     inspector,
     title: inspector.getByRole('heading', { level: 2 }),
@@ -16,10 +16,20 @@ async function openMap(page: Page) {
   };
 }
 
-test('the map shows a command’s trail, late heartbeats and broken connections, and the keyboard selects each part by name', async ({
-  page,
-}) => {
-  const { cluster, map, title } = await openMap(page);
+test('the map shows commands, faults and requests, and follows the keyboard and the dashboard', async ({ page }) => {
+  const cluster = await openShortRun(page, SMALL);
+  await disableUndo(page);
+  await expectTrailAndFaults(cluster);
+  await expectKeyboardToSelectEachPart(cluster);
+  await page.keyboard.press('Escape');
+  await expectDashboardToFrameAndAct(cluster);
+  await expectForwardedRequest(cluster);
+  await expectForgottenPodOnlyInReality(cluster);
+});
+
+async function expectTrailAndFaults(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { map } = partsOf(page);
   await expect(cluster.target('machine:internet')).toHaveAccessibleName(/^Visitors/);
   const wire = map.locator('[data-uplink="cp-1/kube-apiserver>cp-1"]');
   await expect(wire).toHaveAttribute('data-health', 'up');
@@ -45,7 +55,11 @@ test('the map shows a command’s trail, late heartbeats and broken connections,
     map.filter({ hasNot: page.locator(`[data-heartbeat=late], [data-health=broken], ${RUNNING_PODS}`) }),
     3,
   );
+}
 
+async function expectKeyboardToSelectEachPart(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { map, title } = partsOf(page);
   const targets = await map
     .locator('[data-target]:not([data-shape])')
     .evaluateAll((all) => all.map((part) => [part.getAttribute('data-target'), part.getAttribute('aria-label')]));
@@ -63,12 +77,12 @@ test('the map shows a command’s trail, late heartbeats and broken connections,
     const name = (target ?? '').replace(/^\w+:/, '').replace('door', 'your kubectl');
     await expect(title).toHaveText(name.replace(/(.*)\/(.*)/, '$2 on $1').replace('|', ' — '));
   }
-});
+}
 
-test('a workload that is selected in the dashboard frames its Pods, and the dashboard’s keys act on it', async ({
-  page,
-}) => {
-  const { cluster, map, inspector, title, pod } = await openMap(page);
+/** A workload that is selected in the dashboard frames its Pods, and the dashboard's keys act on it. */
+async function expectDashboardToFrameAndAct(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { map, inspector, title, pod } = partsOf(page);
   await run(cluster, 'kubectl create deployment site --image=nginx --replicas=3');
   await run(cluster, 'kubectl run alone --image=nginx');
   await passTime(page, 10);
@@ -101,12 +115,12 @@ test('a workload that is selected in the dashboard frames its Pods, and the dash
   await page.getByRole('alertdialog', { name: 'Delete 2 pods?' }).getByRole('button', { name: 'Delete' }).click();
   await expect(page.getByText('pod "alone" deleted')).toBeVisible();
   await expect(page.getByRole('checkbox', { name: 'mark other' })).toHaveCount(0);
-});
+  await pauseRun(page);
+}
 
-test('the map draws a forwarded request through both nodes, and only Reality shows a Pod that the API has forgotten', async ({
-  page,
-}) => {
-  const { cluster, map, pod } = await openMap(page);
+async function expectForwardedRequest(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { map, pod } = partsOf(page);
   await run(
     cluster,
     `kubectl run web --image=nginx --port=80 --overrides='{"spec":{"nodeName":"worker-2"}}' && kubectl expose pod web --type=NodePort`,
@@ -129,7 +143,12 @@ test('the map draws a forwarded request through both nodes, and only Reality sho
   await page.getByRole('list', { name: 'recurring requests' }).getByRole('button', { name: 'Stop' }).click();
   await passTime(page, 15);
   await expect(requests).toHaveAttribute('title', 'All requests so far');
+}
 
+/** The Pod `web` is running on worker-2. */
+async function expectForgottenPodOnlyInReality(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { map, pod } = partsOf(page);
   await run(cluster, 'fault pause worker-2/kubelet');
   await run(cluster, 'kubectl delete pod web --force --grace-period=0');
   await run(cluster, 'clear');
@@ -148,4 +167,4 @@ test('the map draws a forwarded request through both nodes, and only Reality sho
   await run(cluster, 'fault heal all');
   await passTimeUntil(map.filter({ hasNot: page.locator('[data-shape]', { hasText: 'web: ' }) }), 2);
   await expect(pod('web')).toHaveCount(0);
-});
+}

@@ -1,12 +1,12 @@
 // The clock, the past, the terminal and recordings.
 import type { Page } from '@playwright/test';
-import { choose, ONE_WORKER, openCluster, run, setSpeed } from '../cluster-page.ts';
+import { BARE, choose, ONE_WORKER, openCluster, run, setSpeed } from '../cluster-page.ts';
 import { passTime, recordingOf, resumeRun, statusOf } from '../session.ts';
 import { expect, test } from './harness/index.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-test('the past is a recorded broadcast: it replays and steps while the cluster goes on', async ({ page }) => {
+test('the past replays and steps while the cluster goes on, and a paused present steps too', async ({ page }) => {
   await openCluster(page, ONE_WORKER);
   const past = page.getByRole('group', { name: 'the past' });
   const clock = page.getByTitle('the earlier moment you are viewing');
@@ -40,37 +40,7 @@ test('the past is a recorded broadcast: it replays and steps while the cluster g
   await press(page, 'Replay');
   await expect(past).toHaveCount(0);
   expect((await statusOf(page)).speed).toBe(1);
-});
 
-test('the run has speeds, a pause and single steps, and typed lines wait for their turn', async ({ page }) => {
-  const cluster = await openCluster(page, ONE_WORKER);
-  const type = (line: string) => page.keyboard.type(`${line}\n`);
-  await page.locator('.xterm:visible').click();
-  await type('sleep 2');
-  await type('echo $((40 + 2))');
-  await expect(cluster.terminal).toContainText('$ echo $((40 + 2))42');
-
-  await page.keyboard.press('Escape');
-  await press(page, 'Pause');
-  await expect(page.getByText('The run is paused: commands run after you resume it.')).toBeVisible();
-  await page.locator('.xterm:visible').click();
-  await type('kubectl get namespaces');
-  await expect(cluster.terminal).not.toContainText('kube-node-lease');
-  await press(page, 'Run');
-  await expect(cluster.terminal).toContainText('kube-node-lease');
-  await expect(page.getByText('The run is paused')).toHaveCount(0);
-
-  for (const [name, value] of [
-    ['0.1×', 0.1],
-    ['0.5×', 0.5],
-    ['10×', 10],
-    ['100×', 100],
-    ['max', Infinity],
-    ['1×', 1],
-  ] as const) {
-    await setSpeed(page, name);
-    await expect.poll(async () => (await statusOf(page)).speed).toBe(value);
-  }
   await press(page, 'Pause');
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
   const paused = await statusOf(page);
@@ -86,8 +56,39 @@ test('the run has speeds, a pause and single steps, and typed lines wait for the
   await expect.poll(async () => (await statusOf(page)).now).toBeGreaterThan(stepped.now);
 });
 
+test('the run has speeds and a pause, and typed lines wait for their turn', async ({ page }) => {
+  const cluster = await openCluster(page, BARE);
+  const type = (line: string) => page.keyboard.type(`${line}\n`);
+  await page.locator('.xterm:visible').click();
+  await type('sleep 2');
+  await type('echo $((40 + 2))');
+  await expect(cluster.terminal).toContainText('$ echo $((40 + 2))42');
+
+  await page.keyboard.press('Escape');
+  await press(page, 'Pause');
+  await expect(page.getByText('The run is paused: commands run after you resume it.')).toBeVisible();
+  await page.locator('.xterm:visible').click();
+  await type('sleep 0.01; echo $((6 * 7))-resumed');
+  await expect(cluster.terminal).not.toContainText('42-resumed');
+  await press(page, 'Run');
+  await expect(cluster.terminal).toContainText('42-resumed');
+  await expect(page.getByText('The run is paused')).toHaveCount(0);
+
+  for (const [name, value] of [
+    ['0.1×', 0.1],
+    ['0.5×', 0.5],
+    ['10×', 10],
+    ['100×', 100],
+    ['max', Infinity],
+    ['1×', 1],
+  ] as const) {
+    await setSpeed(page, name);
+    await expect.poll(async () => (await statusOf(page)).speed).toBe(value);
+  }
+});
+
 test('a damaged file is rejected in the dialog, and a run in which somebody typed exit replays', async ({ page }) => {
-  const cluster = await openCluster(page, ONE_WORKER);
+  const cluster = await openCluster(page, BARE);
   const before = await statusOf(page);
   await press(page, 'Share');
   const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from('{"format":') };

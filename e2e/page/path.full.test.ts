@@ -45,10 +45,10 @@ test('the opening leads to the tour, and a reload returns to the start of its st
   await page.goto(OPENING);
   await page.getByRole('button', { name: 'Take the tour' }).click();
   await expect(position).toHaveText('1 of 14step 1');
-  while ((await position.textContent()) !== '5 of 14step 2') {
+  while ((await position.textContent()) !== '2 of 14step 2') {
     await page.keyboard.press('PageDown');
     await expect(position).toContainText('step');
   }
   await page.reload();
-  await expect(position).toHaveText('5 of 14step 1');
+  await expect(position).toHaveText('2 of 14step 1');
 });

@@ -7,6 +7,7 @@ import { applyStuckPod } from '../why-page.ts';
 import { downloadedText } from './actions.ts';
 import { expect, slowDown, test } from './harness/index.ts';
 import { controlReplays, openShortRun } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
 const CORDON = 'kubectl cordon worker-1';
 
@@ -15,6 +16,7 @@ const changed = (page: Page) => page.getByRole('region', { name: 'B: With the ch
 test('a proof can be cancelled, names the needed action, and gives a report and a branch', async ({ page }) => {
   const replays = await controlReplays(page);
   const cluster = await openShortRun(page, `${ONE_WORKER}&cloud=false`);
+  await disableUndo(page);
   for (const line of ['kubectl get nodes', CORDON, 'kubectl run web --image=nginx', 'kubectl get pods'])
     await run(cluster, line);
   await passTime(page, 1);
@@ -59,20 +61,27 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
   expect(report).toMatch(/## Metrics\n\n`pod\/web`.* {4}[._]+ +Ready: always 0/s);
   expect(report).toMatch(/\[Open this run\]\(<http.*#r=/);
 
+  // Why? starts a search for a fix, which the proof would have to wait for.
+  await replays.hold();
   await story.getByRole('button', { name: 'Why?' }).click();
+  await page.getByRole('region', { name: 'tested change' }).getByRole('button', { name: 'Stop' }).click();
+  await replays.release();
   const offer = page.getByRole('complementary', { name: 'inspector' }).getByRole('group', { name: 'prove it' });
   await offer.getByRole('button', { name: /^without/ }).click();
   await expect(card.getByRole('button', { name: 'Try all actions' })).toBeVisible();
   await expect(card.getByRole('list', { name: 'Left out' })).toContainText('kubectl');
 
-  await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'power-off worker-1' }));
-  await passTime(page, 65);
-  await page.getByRole('button', { name: /^Notice at.*worker-1 is NotReady/ }).press('Enter');
-  await page.getByRole('group', { name: 'worker-1 is NotReady.' }).getByRole('button', { name: 'Prove it' }).click();
-  await expect(card.getByRole('list', { name: 'Needed' }).getByRole('code')).toHaveText(['fault power-off worker-1']);
+  await page.evaluate(() => window.kubarium.session()?.input({ kind: 'fault', command: 'pause cp-1/etcd' }));
+  await passTime(page, 10);
+  await page.getByRole('button', { name: /^Notice at.*quorum/ }).press('Enter');
+  await page
+    .getByRole('group', { name: /quorum/ })
+    .getByRole('button', { name: 'Prove it' })
+    .click();
+  await expect(card.getByRole('list', { name: 'Needed' }).getByRole('code')).toHaveText(['fault pause cp-1/etcd']);
 
   await card.getByRole('button', { name: 'Without it?' }).first().click();
-  await expect(page.getByRole('region', { name: 'B: Without it' })).toContainText('- power-off worker-1');
+  await expect(page.getByRole('region', { name: 'B: Without it' })).toContainText('- pause cp-1/etcd');
   await page.getByRole('banner').getByRole('button', { name: 'Close' }).click();
   await card.getByRole('button', { name: 'Close' }).click();
   await expect(card).toHaveCount(0);
@@ -80,7 +89,7 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
 
 test('Why? finds the line to change, and tries the change in a branch', async ({ page }) => {
   const replays = await controlReplays(page);
-  const cluster = await openShortRun(page, ONE_WORKER);
+  const cluster = await openShortRun(page, `${ONE_WORKER}&cloud=false`);
   await applyStuckPod(cluster);
   const before = await statusOf(page);
   await replays.hold();
@@ -112,10 +121,29 @@ test('Why? finds the line to change, and tries the change in a branch', async ({
   expect(file).toMatchObject({ format: 'kubarium/3', otherBranches: [{ format: 'kubarium/2' }] });
 });
 
+const WRONG_SELECTOR = `---
+format: kubarium-lesson/2
+title: A wrong selector
+kind: exercise
+machines: controlPlanes=1 workers=1
+view: apps
+---
+~~~setup
+kubectl create deployment shop --image=nginx
+kubectl create service nodeport shop --tcp=80:80 --node-port=30080
+kubectl set selector service shop app=shpo
+wait ready-pods 1
+visit http://10.0.0.21:30080/ every 2s
+wait failed-visits > 0
+~~~
+~~~until
+- Get requests to succeed.
+  wait answering has worker-1
+~~~`;
+
 test("an exercise offers the search only as help, and doesn't count its branch as a solution", async ({ page }) => {
   const lesson = new LessonPage(page);
-  await page.goto('./#lesson=no-answer&placement=in-thread');
-  await lesson.ready();
+  await lesson.openText(WRONG_SELECTOR);
   await page.locator('[data-card="service"]').getByRole('button').first().click();
   const search = page.getByRole('region', { name: 'tested change' });
   const why = page.getByRole('tabpanel', { name: 'why' });

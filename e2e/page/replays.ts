@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
-import { openCluster, type ClusterPage } from '../cluster-page.ts';
-import { passTime } from '../session.ts';
+import { openPaused, type ClusterPage } from '../cluster-page.ts';
+import { slowDown } from './harness/index.ts';
+import { disableUndo } from './without-undo.ts';
 
 /**
  * Lets a test hold back the jobs of the replay workers, so that it can cancel them before they end. Call it before the page loads.
@@ -34,17 +35,19 @@ export async function controlReplays(page: Page) {
   };
 }
 
-/** Every replay repeats the whole run, so this pauses once the add-ons have started, instead of at a whole minute. */
+/** On the test's clock, the hub is so fast that the boot overshoots 0:15 before the page notices, and `openPaused` goes on to 1:15. */
 export async function openShortRun(page: Page, hash: string): Promise<ClusterPage> {
-  const cluster = await openCluster(page, hash);
-  await passTime(page, 10);
+  slowDown(32);
+  const cluster = await openPaused(page, hash);
+  slowDown(1 / 32);
   return cluster;
 }
 
-/** Why? searches for a fix by replaying the run, which costs more than the rest of a test. Here that search never starts. */
+/** Why? searches for a fix by replaying the run, which costs more than the rest of a test. Here that search never starts, and Undo is off. */
 export async function openWithoutReplays(page: Page, hash: string): Promise<ClusterPage> {
   const replays = await controlReplays(page);
   const cluster = await openShortRun(page, hash);
+  await disableUndo(page);
   await replays.hold();
   return cluster;
 }

@@ -8,7 +8,7 @@ import { BARE, choose, dropFile, openPaused, run } from '../cluster-page.ts';
 import { chooseTab, openTeacherTool } from '../course-page.ts';
 import { LessonPage } from '../lesson-page.ts';
 import { button, expectMessage, LESSON, offerOf, PROGRESS_FILE } from '../saved-runs.ts';
-import { autosavesOf, recordingOf } from '../session.ts';
+import { autosavesOf, pauseRun, recordingOf } from '../session.ts';
 import { downloadedText } from './actions.ts';
 import { expect, test } from './harness/index.ts';
 import type { Browser, Page } from './harness/page.ts';
@@ -75,7 +75,7 @@ test("a lesson's row returns to the lesson in progress, even after another lesso
   await lesson.type('kubectl get nodes');
   await lesson.press('Next');
   const { epoch } = await recordingOf(page);
-  for (const detour of [[], ['first-pod']]) {
+  for (const detour of [[], ['kubeadm']]) {
     for (const name of [...detour, 'tour']) await openRow(name);
     await expect(lesson.panel).toHaveAttribute('data-step', '2');
     expect((await recordingOf(page)).epoch).toBe(epoch);
@@ -127,7 +127,8 @@ test('a progress file opens by a button and by a drop, and joins the present pro
     await list.getByRole('searchbox').fill(lesson);
     await expect(list.locator(`[data-lesson="${lesson}"]`)).toContainText('Done');
   };
-  await page.goto(`./${BARE}&lesson=`);
+  await openPaused(page, BARE);
+  await button(page, 'Course').click();
   await chooseTab(page, 'My work');
   await page.getByLabel('Open a progress file').setInputFiles('package.json');
   await expect(list.getByRole('alert')).toContainText('This is not a progress file.');
@@ -140,8 +141,10 @@ test('a progress file opens by a button and by a drop, and joins the present pro
   await chooseTab(page, 'Lessons');
   await expectDone('it-comes-back');
 
-  await page.reload();
+  await page.goto('about:blank');
+  await page.goto('./#lesson=');
   await button(page, 'Close').click();
+  await pauseRun(page);
   const name = 'kubarium-progress (1).json';
   await dropFile(page, name, text.slice(0, 200), 'truncated or damaged');
   await expect(page.getByRole('alert')).toContainText('truncated or damaged');

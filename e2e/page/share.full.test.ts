@@ -16,19 +16,13 @@ import { autosavesOf, passTime, recordingOf, resumeRun } from '../session.ts';
 import { downloadedText } from './actions.ts';
 import { expect, test } from './harness/index.ts';
 import type { Page } from './harness/page.ts';
+import { disableUndo } from './without-undo.ts';
 
 const TITLE = 'A <b>worker</b> & its kubelet';
 const clockOf = (page: Page) => page.locator('header output').first();
 
-/** Opens Share at an earlier moment of a run whose command has failed, and returns that moment. */
+/** Opens Share at an earlier moment of the run, and returns that moment. */
 async function shareEarlierMoment(page: Page): Promise<string> {
-  const cluster = await openCluster(page, ONE_WORKER);
-  // Share doesn't ask about a Secret that the user has typed.
-  await run(cluster, 'kubectl create secret generic typed --from-literal=a=b');
-  await run(cluster, 'kubectl delete pod x');
-  await passTime(page, 4);
-  await cluster.target('component:worker-1/kubelet').click();
-  await page.getByRole('tab', { name: 'Logs' }).click();
   await button(page, 'Step back').click();
   await expect(clockOf(page)).toHaveAttribute('title', /earlier moment/);
   const moment = await clockOf(page).textContent();
@@ -38,6 +32,13 @@ async function shareEarlierMoment(page: Page): Promise<string> {
 }
 
 test("a link carries the title, the moment and the view, and an iframe leaves out the run's keys", async ({ page }) => {
+  const cluster = await openCluster(page, ONE_WORKER);
+  await disableUndo(page);
+  // Share doesn't ask about a Secret that the user has typed.
+  await run(cluster, 'kubectl create secret generic typed --from-literal=a=b');
+  await passTime(page, 1);
+  await cluster.target('component:worker-1/kubelet').click();
+  await page.getByRole('tab', { name: 'Logs' }).click();
   const moment = await shareEarlierMoment(page);
   await button(page, 'Copy a link').click();
   const link = await page.getByLabel('link to this run').inputValue();
@@ -69,12 +70,18 @@ test("a link carries the title, the moment and the view, and an iframe leaves ou
 });
 
 test("another build's autosave continues, and its file is compared by the outcome", async ({ page }) => {
+  const cluster = await openCluster(page, BARE);
+  await run(cluster, 'echo first');
+  await run(cluster, 'cat missing');
+  await passTime(page, 4);
+  await run(cluster, 'fault power-off worker-1');
+  await passTime(page, 1);
   const moment = await shareEarlierMoment(page);
   const file = await downloadedText(page, button(page, 'Save as a file'));
   expect(JSON.parse(file)).toMatchObject({
     format: 'kubarium/2',
     title: TITLE,
-    story: { commands: [{ status: 0 }, { line: 'kubectl delete pod x', status: 1 }] },
+    story: { commands: [{ status: 0 }, { line: 'cat missing', status: 1 }, { status: 0 }] },
   });
 
   await expect.poll(() => autosavesOf(page)).toEqual([expect.stringContaining('"status":1')]);
@@ -97,9 +104,7 @@ test("another build's autosave continues, and its file is compared by the outcom
   const difference = page.getByRole('alert', { name: 'The replay differs' });
   const go = button(difference, /^Go to \d:\d\d$/);
   const time = (await go.textContent()).slice(-4);
-  await expect(difference).toContainText(
-    `At ${time}, kubectl delete pod x exited with code 1 instead of the recorded 0.`,
-  );
+  await expect(difference).toContainText(`At ${time}, cat missing exited with code 1 instead of the recorded 0.`);
   expect(moment).not.toContain(time);
   await go.click();
   await expect(clockOf(page)).toContainText(time);
@@ -128,8 +133,9 @@ test('a shared link downloads nothing without consent, also after a reload', asy
     return new Response('text of the mock\n');
   });
   // The first request is open when the recording ends. The second one starts afterwards.
-  const recording = oldRecording(2_000_000, [1_000_000, `curl ${files}first; curl ${files}second`]);
-  await page.goto(`./${oldLink(recording)}&placement=in-thread`);
+  const recording = JSON.parse(oldRecording(2_000_000, [1_000_000, `curl ${files}first; curl ${files}second`]));
+  recording.topology.bare = true;
+  await page.goto(`./${oldLink(JSON.stringify(recording))}&placement=in-thread`);
   const question = page.getByRole('alert', { name: 'Allow this download?' });
   await expect(question).toContainText(`${files}first`);
   await resumeRun(page);

@@ -1,7 +1,10 @@
 import type { Page } from '@playwright/test';
-import { openPaused, run, SMALL } from '../cluster-page.ts';
+import { run, SMALL } from '../cluster-page.ts';
 import { passTime, passTimeUntil, statusOf } from '../session.ts';
+import { whyOf } from '../why-page.ts';
 import { expect, test } from './harness/index.ts';
+import { openShortRun } from './replays.ts';
+import { disableUndo } from './without-undo.ts';
 
 const SECOND = 1_000_000;
 
@@ -23,7 +26,8 @@ async function skipAndPress(page: Page, label: string): Promise<void> {
 }
 
 test('the status line follows a lost worker, and skips its waits', async ({ page }) => {
-  const cluster = await openPaused(page, SMALL);
+  const cluster = await openShortRun(page, SMALL);
+  await disableUndo(page);
   const story = page.getByRole('region', { name: 'story' });
   const skip = story.getByRole('button', { name: 'Skip the wait' });
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=4');
@@ -78,5 +82,7 @@ test('the status line follows a lost worker, and skips its waits', async ({ page
   await page.keyboard.press('Escape');
   await expect(story).toContainText('worker-2 is off');
   await story.getByRole('button', { name: 'Why?' }).click();
-  await expect(page.getByRole('complementary')).toContainText("its kubelet isn't renewing its Lease");
+  const { answer } = whyOf(page);
+  await expect(answer).toContainText("NotReady because its kubelet isn't renewing its Lease");
+  await expect(answer).toContainText('worker-2 has no power');
 });

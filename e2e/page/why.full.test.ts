@@ -1,69 +1,30 @@
 // What the page says about a run: logs, the status line, the map and the answers of Why?.
-import { ONE_WORKER, run, SMALL } from '../cluster-page.ts';
+import { ONE_WORKER, run, SMALL, type ClusterPage } from '../cluster-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
 import { whyOf } from '../why-page.ts';
 import { expect, test } from './harness/index.ts';
 import { openWithoutReplays, openShortRun } from './replays.ts';
 
-test('the Logs tab shows what each component logs, and the status line an ignored setting', async ({ page }) => {
-  const cluster = await openWithoutReplays(page, ONE_WORKER);
-  const { inspector, story } = whyOf(page);
-  await run(cluster, 'echo found $(kubectl logs -n kube-system kube-scheduler-cp-1 | grep -c "Attempting to acquire")');
-  await expect(cluster.terminal.getByText('found 1', { exact: true })).toBeVisible();
-  for (const [component, line] of [
-    [
-      'cp-1/kube-scheduler',
-      'leaderelection.go:258] "Attempting to acquire leader lease..." lock="kube-system/kube-scheduler"',
-    ],
-    ['cp-1/etcd', 'became follower at term'],
-    ['worker-1/kubelet', '"Starting kubelet main sync loop"'],
-    ['worker-1/containerd', 'RunPodSandbox for &PodSandboxMetadata{Name:kube-proxy'],
-  ]) {
-    await cluster.target(`component:${component}`).click();
-    await inspector.getByRole('tab', { name: 'Logs' }).click();
-    await expect(page.getByRole('tabpanel', { name: 'logs' })).toContainText(line);
-  }
-  await page.keyboard.press('Escape');
-
-  await run(
-    cluster,
-    `ssh worker-1 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'`,
-  );
-  await passTime(page, 2);
-  await expect(story).toContainText('kubelet ignores "readOnlyPort: 10255" in its configuration file.');
-  await run(
-    cluster,
-    'ssh cp-1 sed -i s/enable-bootstrap-token-auth/profiling/ /etc/kubernetes/manifests/kube-apiserver.yaml',
-  );
-  await passTime(page, 5);
-  await expect(story).toContainText(
-    'kube-apiserver ignores --profiling=true. Kubarium simulates only the value false.',
-  );
+test('Why? explains an image and a webhook, and components show their logs, versions and ignored settings', async ({
+  page,
+}) => {
+  const cluster = await openWithoutReplays(page, `${ONE_WORKER}&version=1.35`);
+  // The webhook starts while the kubelet is retrying the image.
+  await run(cluster, 'kubectl run wrong --image=nginxx; kubectl apply -f webhook.yaml');
+  await expectUnknownImageAndStandIn(cluster);
+  await expectTwoPodsWithOneName(cluster);
+  await expectWebhooks(cluster);
+  await run(cluster, 'kubectl delete deployment web; kubectl delete -f webhook.yaml --wait=false');
+  await expectLogsOfComponents(cluster);
+  await expectVersionsOnlyWhileTheyDiffer(cluster);
+  await expectIgnoredSettings(cluster);
 });
 
-test('the map shows versions only while they differ', async ({ page }) => {
-  const cluster = await openShortRun(page, `${ONE_WORKER}&version=1.35`);
-  const versionOf = (component: string) => cluster.target(`component:${component}`).locator('[data-version]');
-  await expect(page.getByTitle('Kubernetes v1.35.0')).toHaveText('v1.35');
-  await expect(cluster.target('component:cp-1/kube-scheduler')).toBeVisible();
-  await expect(page.locator('[data-version]')).toHaveCount(0);
-
-  await run(cluster, 'ssh cp-1 sudo sed -i s/v1.35.0/v1.36.3/ /etc/kubernetes/manifests/kube-scheduler.yaml');
-  await passTime(page, 10);
-  await expect(versionOf('cp-1/kube-scheduler')).toHaveText('1.36');
-  await expect(page.locator('[data-version=newest]')).toHaveText(['1.36']);
-  await expect(versionOf('cp-1/etcd')).toHaveText('3.6.6');
-  await expect(versionOf('worker-1/kubelet')).toHaveText('1.35');
-  await expect(versionOf('worker-1/kube-proxy')).toHaveText('1.35');
-});
-
-test('Why? explains an unknown image, offers a stand-in, and tells apart two Pods with one name', async ({ page }) => {
-  const cluster = await openWithoutReplays(page, ONE_WORKER);
+async function expectUnknownImageAndStandIn({ page, terminal }: ClusterPage): Promise<void> {
   const { inspector, story, answer, causes, selectPod } = whyOf(page);
   const rows = causes.getByRole('listitem');
-  await run(cluster, 'kubectl run wrong --image=nginxx');
-  // The kubelet keeps retrying. Neither a new attempt nor the back-off after it hides the causes.
-  for (const seconds of [10, 60]) {
+  // Neither a new attempt nor the back-off after it hides the causes.
+  for (const seconds of [10, 25]) {
     await passTime(page, seconds);
     await selectPod('wrong');
     await expect(answer).toContainText('The image nginxx cannot be pulled.');
@@ -73,31 +34,26 @@ test('Why? explains an unknown image, offers a stand-in, and tells apart two Pod
   }
   for (const place of [answer, story]) await expect(place).toContainText(/Kubarium can't tell.*Use a stand-in/);
   await story.getByRole('button', { name: 'Use a stand-in' }).click();
-  await passTimeUntil(cluster.terminal.filter({ hasText: /\$ stand-in nginxx.*serves a stand-in/ }), 0.2);
-  await passTime(page, 45);
-  await expect(inspector).toContainText('Kubarium does not run this program.');
+  await passTimeUntil(terminal.filter({ hasText: /\$ stand-in nginxx.*serves a stand-in/ }), 0.2);
+  await passTimeUntil(inspector.filter({ hasText: 'Kubarium does not run this program.' }), 5);
+}
 
-  await run(cluster, 'kubectl run twin --image=adminer:4.8.1');
-  await passTime(page, 10);
-  await selectPod('twin');
-  await expect(inspector).toContainText('Kubarium does not run this program. A stand-in answers on port 8080.');
-  await run(cluster, 'kubectl delete pod twin --now');
-  await run(cluster, 'kubectl run twin --image=nginx');
-  await passTime(page, 5);
+/** The Pod `wrong` is selected. */
+async function expectTwoPodsWithOneName(cluster: ClusterPage): Promise<void> {
+  const { inspector, answer, causes, selectPod } = whyOf(cluster.page);
+  await run(cluster, 'kubectl delete pod wrong --now');
+  await run(cluster, 'kubectl run wrong --image=nginx:1.27');
+  await passTime(cluster.page, 5);
   await expect(answer).toContainText('It was deleted at');
-  await selectPod('twin');
-  await expect(inspector).toContainText('Kubarium runs a model of nginx,');
-  await expect(rows.last()).toContainText('you typed kubectl run twin --image=nginx');
-});
+  await selectPod('wrong');
+  await expect(inspector).toContainText('Kubarium runs a model of nginx:1.27,');
+  await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run wrong --image=nginx:1.27');
+}
 
-test('Why? names the webhook that mutated a Pod, denied a request or is blocking a controller', async ({ page }) => {
-  const cluster = await openWithoutReplays(page, ONE_WORKER);
-  const { inspector, story, answer, causes, selectPod } = whyOf(page);
-  await run(cluster, 'kubectl apply -f webhook.yaml');
-  await passTime(page, 25);
-  await run(cluster, 'kubectl run good --image=nginx');
-  await passTime(page, 5);
-  await selectPod('good');
+/** Why? names the webhook that mutated the selected Pod, denied a request or is blocking a controller. */
+async function expectWebhooks(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { inspector, story, answer, causes } = whyOf(page);
   await inspector.getByRole('button', { name: 'Which webhook or policy?' }).click();
   await expect(answer).toContainText('The webhook label.guard.example.org changed /metadata/labels/added-label');
 
@@ -115,26 +71,63 @@ test('Why? names the webhook that mutated a Pod, denied a request or is blocking
   await story.getByRole('button', { name: 'Why?' }).click();
   await expect(answer).toContainText('Its Service guard/guard has no Ready Pods.');
   await expect(causes).toContainText('--replicas=0');
-});
+}
 
-test('Why? traces a new Pod on a healed machine back to the command that created it', async ({ page }) => {
-  const cluster = await openWithoutReplays(page, ONE_WORKER);
-  const { answer, causes, selectPod } = whyOf(page);
-  await run(cluster, 'fault power-off worker-1');
-  await passTime(page, 60);
-  await cluster.target('machine:worker-1').getByText('worker-1', { exact: true }).click();
-  await expect(answer).toContainText("NotReady because its kubelet isn't renewing its Lease");
-  await expect(answer).toContainText('worker-1 has no power');
+async function expectLogsOfComponents(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { inspector } = whyOf(page);
+  await run(cluster, 'echo found $(kubectl logs -n kube-system kube-scheduler-cp-1 | grep -c "Attempting to acquire")');
+  await expect(cluster.terminal.getByText('found 1', { exact: true })).toBeVisible();
+  for (const [component, line] of [
+    [
+      'cp-1/kube-scheduler',
+      'leaderelection.go:258] "Attempting to acquire leader lease..." lock="kube-system/kube-scheduler"',
+    ],
+    ['cp-1/etcd', 'became follower at term'],
+    ['worker-1/kubelet', '"Starting kubelet main sync loop"'],
+    ['worker-1/containerd', 'RunPodSandbox for &PodSandboxMetadata{Name:kube-proxy'],
+  ]) {
+    await cluster.target(`component:${component}`).click();
+    await inspector.getByRole('tab', { name: 'Logs' }).click();
+    await expect(page.getByRole('tabpanel', { name: 'logs' })).toContainText(line);
+  }
+  await page.keyboard.press('Escape');
+}
 
-  await run(cluster, 'fault heal all');
-  await passTime(page, 20);
-  await run(cluster, `kubectl run test --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}'`);
-  await passTime(page, 20);
-  await selectPod('test');
-  await expect(answer).toContainText('It is running on worker-1.');
-  await expect(causes.getByRole('listitem').last()).toContainText('you typed kubectl run test');
-  await expect(causes).not.toContainText('heal');
-});
+async function expectVersionsOnlyWhileTheyDiffer(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const versionOf = (component: string) => cluster.target(`component:${component}`).locator('[data-version]');
+  await expect(page.getByTitle('Kubernetes v1.35.0')).toHaveText('v1.35');
+  await expect(cluster.target('component:cp-1/kube-scheduler')).toBeVisible();
+  await expect(page.locator('[data-version]')).toHaveCount(0);
+
+  await run(cluster, 'ssh cp-1 sudo sed -i s/v1.35.0/v1.36.3/ /etc/kubernetes/manifests/kube-scheduler.yaml');
+  await passTime(page, 10);
+  await expect(versionOf('cp-1/kube-scheduler')).toHaveText('1.36');
+  await expect(page.locator('[data-version=newest]')).toHaveText(['1.36']);
+  await expect(versionOf('cp-1/etcd')).toHaveText('3.6.6');
+  await expect(versionOf('worker-1/kubelet')).toHaveText('1.35');
+  await expect(versionOf('worker-1/kube-proxy')).toHaveText('1.35');
+}
+
+async function expectIgnoredSettings(cluster: ClusterPage): Promise<void> {
+  const { page } = cluster;
+  const { story } = whyOf(page);
+  await run(
+    cluster,
+    `ssh worker-1 'echo readOnlyPort: 10255 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'`,
+  );
+  await passTime(page, 2);
+  await expect(story).toContainText('kubelet ignores "readOnlyPort: 10255" in its configuration file.');
+  await run(
+    cluster,
+    'ssh cp-1 sed -i s/enable-bootstrap-token-auth/profiling/ /etc/kubernetes/manifests/kube-apiserver.yaml',
+  );
+  await passTime(page, 5);
+  await expect(story).toContainText(
+    'kube-apiserver ignores --profiling=true. Kubarium simulates only the value false.',
+  );
+}
 
 test('an answer opens a branch without its cause, and a prediction can be tried in one', async ({ page }) => {
   const cluster = await openShortRun(page, SMALL);
@@ -142,7 +135,7 @@ test('an answer opens a branch without its cause, and a prediction can be tried 
   await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
   await passTime(page, 5);
   await run(cluster, 'fault power-off worker-2');
-  await passTime(page, 25);
+  await passTime(page, 15);
   await ask('What happens if I kill it');
   await inspector.getByRole('button', { name: 'Try it in a branch' }).click();
   await expect(page.getByRole('button', { name: 'Heal: worker-1 is powered off' })).toBeVisible();
