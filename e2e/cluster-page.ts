@@ -1,6 +1,7 @@
 import { expect, type Browser, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { offeredFaults } from '../src/faults/index.ts';
 import { passTime, pauseRun, roundTimeUp } from './session.ts';
+import { dropStandbyTimer } from './standby.ts';
 
 /** Actions of a person on the page. */
 /** Squares of the user's running pods. Add-ons have pods, too. */
@@ -30,6 +31,7 @@ export async function openCluster(page: Page, hash = '#seed=1'): Promise<Cluster
     if (protocol.startsWith('http') && hostname !== '127.0.0.1' && hostname !== 'localhost')
       problems.push(request.url());
   });
+  await page.addInitScript(dropStandbyTimer);
   await page.goto(`./${hash}`);
   await booted(page);
   await expectSpeed(page, '1×');

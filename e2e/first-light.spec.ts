@@ -7,6 +7,7 @@ import { faultCommands } from './fault-page.ts';
 import { crossedLabels } from './map-lines.ts';
 import { printed } from './printed.ts';
 import { passTime, passTimeUntil, pauseRun, statusOf, terminateWorker, workersOf } from './session.ts';
+import { keepStandby } from './standby.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -23,6 +24,7 @@ async function openOnWorkers(page: Page, hash = '#placement=workers') {
     void dialog.dismiss();
   });
   page.on('request', (request) => requests.push(request.url()));
+  await keepStandby(page);
   const cluster = await openCluster(page, hash);
   return {
     cluster,

@@ -4,7 +4,6 @@ import { run } from './cluster-page.ts';
 import { openExample, showView } from './example-page.ts';
 import { LessonPage } from './lesson-page.ts';
 import { passTime, passTimeUntil } from './session.ts';
-import { withoutStandby } from './standby.ts';
 
 const PICTURES = process.env['PICTURES'];
 
@@ -16,7 +15,6 @@ async function picture(page: Page, name: string): Promise<void> {
 
 test('a route shows its weights, the requests that arrive, and why some fail', async ({ page }) => {
   const { problems } = new LessonPage(page);
-  await withoutStandby(page);
   const cluster = await openExample(page, 'canary', 'controlPlanes=1&workers=1');
   await showView(page, 'Apps');
   const { card, story } = cluster;

@@ -5,7 +5,6 @@ import { expectAccessible } from './axe-check.ts';
 import { boxOf, dropFault, ONE_WORKER, openPaused, run, RUNNING_PODS } from './cluster-page.ts';
 import { listen } from './screen-reader.ts';
 import { passTime } from './session.ts';
-import { withoutStandby } from './standby.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const region = (page: Page, name: string) => page.getByRole('region', { name: `Inside ${name}` });
@@ -16,7 +15,6 @@ async function expectAccessibleCutaway(page: Page): Promise<void> {
 }
 
 test('cutaways open, are accessible and take faults, and Follow frames each hop', async ({ page }) => {
-  await withoutStandby(page);
   const cluster = await openPaused(page, `${ONE_WORKER}&inside=apiserver`);
 
   await test.step('each cutaway opens and is accessible, and one is saved as SVG', async () => {

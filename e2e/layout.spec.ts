@@ -3,7 +3,6 @@ import { expect, test, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { boxOf, choose, openPaused, run, RUNNING_PODS, smallTargets } from './cluster-page.ts';
 import { passTimeUntil } from './session.ts';
-import { withoutStandby } from './standby.ts';
 
 /** 853×480 and 683×512 are 1280×720 and 1024×768 at 150% zoom. */
 const SIZES = ['1024x768', '1280x720', '1920x1080', '853x480', '683x512', '650x465', '390x844'];
@@ -40,7 +39,6 @@ function cutAt(page: Page): Promise<string[]> {
 test('panels and dialogs fit every window, and work with the mouse and the keyboard', async ({ page }) => {
   const loaded: string[] = [];
   page.on('request', (request) => loaded.push(request.url()));
-  await withoutStandby(page);
   const cluster = await openPaused(page, '#placement=in-thread');
   const edge = (name: string) => page.getByRole('separator', { name });
   const map = page.getByRole('main');

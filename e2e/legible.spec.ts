@@ -4,7 +4,7 @@ import { EXAMPLES, OPENING, type Example } from '../src/ui/examples/examples.ts'
 import { closeAllPages } from './cluster-page.ts';
 import { illegibleText } from './legible.ts';
 import { passTime } from './session.ts';
-import { withoutStandby } from './standby.ts';
+import { dropStandbyTimer } from './standby.ts';
 
 const PICTURES = process.env['PICTURES'];
 const MAIN_CASES = ['rolling-update', 'checkout'];
@@ -18,7 +18,7 @@ let shared: Page;
 
 test.beforeAll(async ({ browser }) => {
   shared = await browser.newPage();
-  await withoutStandby(shared);
+  await shared.addInitScript(dropStandbyTimer);
 });
 test.afterAll(closeAllPages);
 

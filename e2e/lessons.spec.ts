@@ -5,7 +5,7 @@ import { BARE, boxOf, dropFault } from './cluster-page.ts';
 import { chooseTab } from './course-page.ts';
 import { lessonFixture, LessonPage, openInEditor } from './lesson-page.ts';
 import { passTimeUntil, pauseRun } from './session.ts';
-import { withoutStandby } from './standby.ts';
+import { dropStandbyTimer } from './standby.ts';
 import { expectClockMoves, expectSound, plain, startTranslator } from './translator.ts';
 
 const PANEL = 'section[aria-label="lesson"]';
@@ -16,7 +16,7 @@ test('a lesson fits beside the map, and it and its editor are accessible and wor
   const lesson = new LessonPage(page);
   const { panel, story, terminal, target } = lesson;
   const predict = panel.getByRole('button', { name: 'Predict' });
-  await withoutStandby(page);
+  await page.addInitScript(dropStandbyTimer);
   await page.goto('./#lesson=silent-machine&placement=in-thread');
   await page.evaluate(startTranslator, 'wrap' as const);
   await lesson.ready();

@@ -21,7 +21,6 @@ import { becomePhone, watchToasts } from './fault-page.ts';
 import { illegibleText } from './legible.ts';
 import { crossedLabels } from './map-lines.ts';
 import { passTime, passTimeUntil, pauseRun, resumeRun } from './session.ts';
-import { withoutStandby } from './standby.ts';
 
 /** In milliseconds: how long the map waits for a second click, and how long an error stays on the page. */
 const DOUBLE_CLICK_TIME = 500;
@@ -59,7 +58,6 @@ let cluster: ClusterPage;
 
 test.beforeAll(async ({ browser }) => {
   const page = await browser.newPage();
-  await withoutStandby(page);
   // Selecting a broken Pod or workload starts a search that replays the run many times.
   await holdProver(page.context());
   cluster = await openPaused(page);

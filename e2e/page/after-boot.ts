@@ -1,10 +1,14 @@
 import type { Page } from '@playwright/test';
 import { ONE_WORKER, openCluster, type ClusterPage } from '../cluster-page.ts';
-import { pauseRun } from '../session.ts';
+import { pauseRun, roundTimeUp } from '../session.ts';
+import { slowDown } from './harness/index.ts';
 
-/** Pauses as soon as the cluster has booted, which keeps replays short. Unlike a browser, a page test always gets there at the same time. */
+/** As `openPaused`, but it stops at 0:15, which keeps replays short. Only a slowed hub ends its boot that early. */
 export async function pauseAfterBoot(page: Page, hash = ONE_WORKER): Promise<ClusterPage> {
+  slowDown(32);
   const cluster = await openCluster(page, hash);
+  slowDown(1 / 32);
   await pauseRun(page);
+  await roundTimeUp(page, 15);
   return cluster;
 }

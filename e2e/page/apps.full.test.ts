@@ -4,7 +4,6 @@ import { openExample, showView } from '../example-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
 import { expect, test } from './harness/index.ts';
 import { controlReplays } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
 
 type Example = Awaited<ReturnType<typeof openExample>>;
 
@@ -102,7 +101,6 @@ test('the pile counts failed requests, and the Apps view acts on Pods, Deploymen
   // Why? would search for a fix by replaying the run.
   await replays.hold();
   await checkPile(example);
-  await disableUndo(page);
   await showView(page, 'Apps');
   await checkActions(example);
 });

@@ -25,7 +25,6 @@ import { autosavesOf, passTime, recordingOf, resumeRun, statusOf } from '../sess
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, idle, test } from './harness/index.ts';
 import type { Page } from './harness/page.ts';
-import { disableUndo } from './without-undo.ts';
 
 const STILL_PAUSED = 'where you left off. It is still paused.';
 const restingCard = (page: Page) => page.getByRole('region', { name: 'Resting' });
@@ -175,7 +174,6 @@ test('a long run is back before its replay, rests while it is quiet, and keeps i
   await expect(page.getByRole('group', { name: 'records pane' })).toContainText('as soon as the replay has finished');
   await pasteLine(page, 'cat notes.txt | tr a-z A-Z');
   await expectMessage(page, 'This will run as soon as');
-  await disableUndo(page);
   await startHub();
   await expectMessage(page, STILL_PAUSED);
   await expect(button(page, 'Run')).toBeVisible();

@@ -9,7 +9,6 @@ import { passTime, passTimeUntil, pauseRun, recordingOf } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
 import { controlReplays } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const pageOf = (page: Page): Locator => paneOf(page).frameLocator('iframe').locator('body');
@@ -113,7 +112,6 @@ test('the browser of the opening shows the shop going to 2.0', async ({ page }) 
   await expect(headingOf(page, 'The Shop 1.0')).toBeVisible();
   await expect(paneOf(page).getByLabel('Every second')).toBeChecked();
   await pauseRun(page);
-  await disableUndo(page);
   await button(page, 'Roll out 2.0').click();
   await passTimeUntil(headingOf(page, 'The Shop 2.0'));
   await expect(cellsOf(page).first()).toHaveText('1');

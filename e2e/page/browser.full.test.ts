@@ -8,14 +8,12 @@ import { passTime, passTimeUntil } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
 import { controlReplays } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('the pane reaches a Pod through a node port, a port-forward and an Ingress, and tells failures apart', async ({
   page,
 }) => {
   const replays = await controlReplays(page);
   const cluster = await pauseAfterBoot(page);
-  await disableUndo(page);
   // Why? would search for a fix by replaying the run.
   await replays.hold();
   await run(cluster, 'kubectl create deployment web --image=nginx');

@@ -4,14 +4,11 @@ import { buildByHand, builderOn } from '../builder-page.ts';
 import { BARE, openPaused, run } from '../cluster-page.ts';
 import { passTimeUntil } from '../session.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('a cluster built by hand reaches every goal, through an Undo and a reload, and fits into a link', async ({
   page,
 }) => {
   const link = await buildByHand(page, async (item, target) => {
-    // This part comes after the Undo and the reload.
-    if ((await item.getAttribute('data-part')) === 'pod-network') await disableUndo(page);
     // A part that was refused stays in the hand.
     if ((await item.getAttribute('aria-pressed')) !== 'true') await item.click();
     await target.click();

@@ -4,12 +4,10 @@ import { pasteLine, run } from '../cluster-page.ts';
 import { passTimeUntil } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 /** Opens a cluster with a Deployment hello in both default and dev. The shell's context uses dev. */
 async function openTwoNamespaces(page: Page) {
   const cluster = await pauseAfterBoot(page);
-  await disableUndo(page);
   await run(cluster, 'kubectl create ns dev; kubectl create deployment hello --image=nginx');
   await run(
     cluster,

@@ -3,11 +3,9 @@ import { choose, ONE_WORKER, openPaused, run } from '../cluster-page.ts';
 import { passTime } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('metrics cover the whole run, follow the selection and are saved as CSV', async ({ page }) => {
   const cluster = await pauseAfterBoot(page);
-  await disableUndo(page);
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 15);
   await run(cluster, 'visit http://10.0.0.21:30080/ every 500ms');

@@ -3,7 +3,6 @@ import { BARE, choose, openPaused, run, RUNNING_PODS } from '../cluster-page.ts'
 import { passTimeUntil, recordingOf, statusOf } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('a damaged link gets a helpful message, and the next click starts a cluster', async ({ page }) => {
   await page.goto('./#run=damaged');
@@ -37,7 +36,6 @@ test('the address and New cluster choose the Kubernetes version', async ({ page 
 
 test('light nodes show Ready Pods, and say that nothing runs in them', async ({ page }) => {
   const cluster = await pauseAfterBoot(page, '#controlPlanes=1&workers=1&nodes=light');
-  await disableUndo(page);
   await run(cluster, 'kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
   await expect(page.locator('[data-target="machine:worker-1"]')).toContainText('light');
   await page.locator(RUNNING_PODS).click();

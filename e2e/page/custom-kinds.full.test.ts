@@ -4,11 +4,9 @@ import { run } from '../cluster-page.ts';
 import { passTime, resumeRun } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('the dashboard and the Apps view follow a custom kind from its definition to its deletion', async ({ page }) => {
   const cluster = await pauseAfterBoot(page);
-  await disableUndo(page);
   const tab = (name: string | RegExp) => page.getByRole('tab', { name, exact: true });
   const inspector = page.getByRole('complementary', { name: 'inspector' });
   const dashboard = page.getByRole('region', { name: 'dashboard' });

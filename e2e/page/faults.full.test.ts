@@ -4,7 +4,6 @@ import { passTime, passTimeUntil, recordingOf } from '../session.ts';
 import { applyFault } from './actions.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, idle, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('three common faults come first, and the page remembers that all were opened', async ({ page }) => {
   await page.goto(`./${BARE}`);
@@ -25,7 +24,6 @@ test('a clicked fault waits for its target, a heal says what is still broken, an
   page,
 }) => {
   const cluster = await openCluster(page, SMALL);
-  await disableUndo(page);
   const [first, second] = [cluster.target('machine:worker-1'), cluster.target('machine:worker-2')];
   const powerOff = page.getByRole('button', { name: 'Power off', exact: true });
   const expectToast = (text: string) => expect(page.getByText(text).first()).toBeVisible();
@@ -90,7 +88,6 @@ test('a clicked fault waits for its target, a heal says what is still broken, an
 
 test('the menu begins with what fits the view, and a chip counts down and changes its fault', async ({ page }) => {
   const cluster = await pauseAfterBoot(page);
-  await disableUndo(page);
   await run(
     cluster,
     'for a in web api; do kubectl create deploy $a --image nginx; kubectl expose deploy $a --port 80; done; sleep 1',

@@ -4,11 +4,9 @@ import { passTime, passTimeUntil, statusOf } from '../session.ts';
 import { applyFault } from './actions.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test("the editor's manifest spreads its Pods, which serve requests and explain themselves", async ({ page }) => {
   const cluster = await pauseAfterBoot(page, '#controlPlanes=1&workers=3&placement=in-thread');
-  await disableUndo(page);
   await page.getByRole('tab', { name: 'Editor' }).click();
   await page.getByRole('button', { name: 'Apply' }).click();
   await passTimeUntil(cluster.terminal.getByText('deployment.apps/web created'));
@@ -55,7 +53,6 @@ test('kubectl reaches GitHub and the dashboard, keys pause, break and heal, and 
   context,
 }) => {
   const cluster = await openCluster(page, ONE_WORKER);
-  await disableUndo(page);
   const machine = cluster.target('machine:worker-1');
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   context.route(

@@ -3,11 +3,9 @@ import { ONE_WORKER, openCluster, RUNNING_PODS, showPanel } from '../cluster-pag
 import { passTime, resumeRun } from '../session.ts';
 import { printed } from '../printed.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('script tags in a manifest stay text, and too large or invalid manifests are rejected', async ({ page }) => {
   const cluster = await openCluster(page, ONE_WORKER);
-  await disableUndo(page);
   const save = (path: string, content: string) =>
     page.evaluate(
       (text) => window.kubarium.session()?.input({ kind: 'text', process: 'laptop/terminal', text }),

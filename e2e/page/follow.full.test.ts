@@ -3,11 +3,9 @@ import { run, RUNNING_PODS, SMALL } from '../cluster-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('a user steps through the chain of a command with buttons and keys', async ({ page }) => {
   const cluster = await pauseAfterBoot(page, SMALL);
-  await disableUndo(page);
   const start = page.getByRole('button', { name: 'Follow my command' });
   const bar = page.getByRole('group', { name: 'Follow my command' });
   const sentence = bar.getByRole('status');

@@ -5,11 +5,9 @@ import { runFragment } from '../../src/ui/share/run-link.ts';
 import { ONE_WORKER, openCluster, pasteLine, run } from '../cluster-page.ts';
 import { passTimeUntil, pauseRun, recordingOf, resumeRun } from '../session.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('a chart has a live preview, its release shows a failed upgrade, and the run replays', async ({ page }) => {
   const cluster = await openCluster(page, ONE_WORKER);
-  await disableUndo(page);
   await pauseRun(page);
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const source = page.locator('[data-editor]').getByRole('textbox');

@@ -21,7 +21,6 @@ import {
 } from '../homework-page.ts';
 import { LESSON } from '../single-file.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 const FIXTURES = 'src/course/homework/fixtures';
 const NOT_STARTED = /^not solved not started/;
@@ -77,7 +76,6 @@ async function solveInTwoVisits(context, link, name) {
   await lesson.waitFor('reveal');
   await lesson.press('Show the list');
   await openItem(lesson, SHOP);
-  await disableUndo(lesson.page);
   const [, app] = /deployed (\w+)/.exec(await lesson.read());
   await lesson.type(`kubectl set selector service ${app} app=${app}`);
   await lesson.skipToResult();

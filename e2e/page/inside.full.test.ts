@@ -2,13 +2,11 @@
 import { run, SMALL } from '../cluster-page.ts';
 import { passTime } from '../session.ts';
 import { applyFault } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { openShortRun } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('the Pod that the user is stepping through stays on the screen, and in a shared link', async ({ page }) => {
-  const cluster = await openShortRun(page, SMALL);
-  await disableUndo(page);
+  const cluster = await pauseAfterBoot(page, SMALL);
   const caption = page.locator('figcaption');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await run(cluster, 'kubectl run web --image=nginx');

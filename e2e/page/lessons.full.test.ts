@@ -6,7 +6,6 @@ import { lessonFixture, LessonPage } from '../lesson-page.ts';
 import { statusOf } from '../session.ts';
 import { applyFault, downloadedText } from './actions.ts';
 import { expect, test } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
 
 test('a learner predicts, acts, sees guess and fact, and keeps the progress', async ({ page }) => {
   const lesson = new LessonPage(page);
@@ -51,7 +50,6 @@ test('a learner predicts, acts, sees guess and fact, and keeps the progress', as
   await expect(page.getByText('The cluster is back at the start of this step.').first()).toBeAttached();
   await lesson.waitFor('act');
   expect(await lesson.faultCount()).toBe(1);
-  await disableUndo(page);
   await lesson.press('Show me');
   await expect(panel.getByRole('note', { name: 'solution' })).toHaveText('fault power-on worker-2');
   await expect(panel.getByRole('button', { name: 'Stop', exact: true })).toHaveCount(0);

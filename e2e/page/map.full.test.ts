@@ -1,9 +1,8 @@
 import type { Page } from '@playwright/test';
 import { run, RUNNING_PODS, showPanel, SMALL, type ClusterPage } from '../cluster-page.ts';
 import { passTime, passTimeUntil, pauseRun, resumeRun } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { openShortRun } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
 
 function partsOf(page: Page) {
   const map = page.getByRole('main');
@@ -17,8 +16,7 @@ function partsOf(page: Page) {
 }
 
 test('the map shows commands, faults and requests, and follows the keyboard and the dashboard', async ({ page }) => {
-  const cluster = await openShortRun(page, SMALL);
-  await disableUndo(page);
+  const cluster = await pauseAfterBoot(page, SMALL);
   await expectTrailAndFaults(cluster);
   await expectKeyboardToSelectEachPart(cluster);
   await page.keyboard.press('Escape');

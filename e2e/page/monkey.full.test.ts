@@ -1,14 +1,14 @@
 import { runFragment } from '../../src/ui/share/run-link.ts';
 import { ONE_WORKER, run } from '../cluster-page.ts';
 import { passTime, recordingOf } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { openShortRun } from './replays.ts';
 
 test('the chaos monkey is switched on and off, an embed replays it, and Undo restarts it', async ({
   page,
   context,
 }) => {
-  const cluster = await openShortRun(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page, ONE_WORKER);
   await run(cluster, 'kubectl create deployment web --image=nginx');
   await passTime(page, 5);
   const toggle = page.getByRole('menuitemcheckbox', { name: /Chaos monkey/ });

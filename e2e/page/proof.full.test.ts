@@ -5,9 +5,9 @@ import { LessonPage } from '../lesson-page.ts';
 import { autosavesOf, passTime, statusOf } from '../session.ts';
 import { applyStuckPod } from '../why-page.ts';
 import { downloadedText } from './actions.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, slowDown, test } from './harness/index.ts';
-import { controlReplays, openShortRun } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
+import { controlReplays } from './replays.ts';
 
 const CORDON = 'kubectl cordon worker-1';
 
@@ -15,8 +15,7 @@ const changed = (page: Page) => page.getByRole('region', { name: 'B: With the ch
 
 test('a proof can be cancelled, names the needed action, and gives a report and a branch', async ({ page }) => {
   const replays = await controlReplays(page);
-  const cluster = await openShortRun(page, `${ONE_WORKER}&cloud=false`);
-  await disableUndo(page);
+  const cluster = await pauseAfterBoot(page, `${ONE_WORKER}&cloud=false`);
   for (const line of ['kubectl get nodes', CORDON, 'kubectl run web --image=nginx', 'kubectl get pods'])
     await run(cluster, line);
   await passTime(page, 1);
@@ -89,7 +88,7 @@ test('a proof can be cancelled, names the needed action, and gives a report and 
 
 test('Why? finds the line to change, and tries the change in a branch', async ({ page }) => {
   const replays = await controlReplays(page);
-  const cluster = await openShortRun(page, `${ONE_WORKER}&cloud=false`);
+  const cluster = await pauseAfterBoot(page, `${ONE_WORKER}&cloud=false`);
   await applyStuckPod(cluster);
   const before = await statusOf(page);
   await replays.hold();

@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
-import { openPaused, type ClusterPage } from '../cluster-page.ts';
-import { slowDown } from './harness/index.ts';
-import { disableUndo } from './without-undo.ts';
+import type { ClusterPage } from '../cluster-page.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 
 /**
  * Lets a test hold back the jobs of the replay workers, so that it can cancel them before they end. Call it before the page loads.
@@ -35,19 +34,10 @@ export async function controlReplays(page: Page) {
   };
 }
 
-/** On the test's clock, the hub is so fast that the boot overshoots 0:15 before the page notices, and `openPaused` goes on to 1:15. */
-export async function openShortRun(page: Page, hash: string): Promise<ClusterPage> {
-  slowDown(32);
-  const cluster = await openPaused(page, hash);
-  slowDown(1 / 32);
-  return cluster;
-}
-
-/** Why? searches for a fix by replaying the run, which costs more than the rest of a test. Here that search never starts, and Undo is off. */
+/** Why? searches for a fix by replaying the run, which costs more than the rest of a test. Here that search never starts. */
 export async function openWithoutReplays(page: Page, hash: string): Promise<ClusterPage> {
   const replays = await controlReplays(page);
-  const cluster = await openShortRun(page, hash);
-  await disableUndo(page);
+  const cluster = await pauseAfterBoot(page, hash);
   await replays.hold();
   return cluster;
 }

@@ -16,7 +16,6 @@ import { autosavesOf, passTime, recordingOf, resumeRun } from '../session.ts';
 import { downloadedText } from './actions.ts';
 import { expect, test } from './harness/index.ts';
 import type { Page } from './harness/page.ts';
-import { disableUndo } from './without-undo.ts';
 
 const TITLE = 'A <b>worker</b> & its kubelet';
 const clockOf = (page: Page) => page.locator('header output').first();
@@ -33,7 +32,6 @@ async function shareEarlierMoment(page: Page): Promise<string> {
 
 test("a link carries the title, the moment and the view, and an iframe leaves out the run's keys", async ({ page }) => {
   const cluster = await openCluster(page, ONE_WORKER);
-  await disableUndo(page);
   // Share doesn't ask about a Secret that the user has typed.
   await run(cluster, 'kubectl create secret generic typed --from-literal=a=b');
   await passTime(page, 1);

@@ -2,9 +2,8 @@ import type { Page } from '@playwright/test';
 import { run, SMALL } from '../cluster-page.ts';
 import { passTime, passTimeUntil, statusOf } from '../session.ts';
 import { whyOf } from '../why-page.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { openShortRun } from './replays.ts';
-import { disableUndo } from './without-undo.ts';
 
 const SECOND = 1_000_000;
 
@@ -26,8 +25,7 @@ async function skipAndPress(page: Page, label: string): Promise<void> {
 }
 
 test('the status line follows a lost worker, and skips its waits', async ({ page }) => {
-  const cluster = await openShortRun(page, SMALL);
-  await disableUndo(page);
+  const cluster = await pauseAfterBoot(page, SMALL);
   const story = page.getByRole('region', { name: 'story' });
   const skip = story.getByRole('button', { name: 'Skip the wait' });
   await run(cluster, 'kubectl create deployment shop --image=nginx --replicas=4');

@@ -3,11 +3,13 @@ import { branchCard, branchIds, deleteBranch, expectBranch, showBranch } from '.
 import { continueAfterReload, run } from '../cluster-page.ts';
 import { button } from '../saved-runs.ts';
 import { passTime, recordingOf, statusOf } from '../session.ts';
+import { keepStandby } from '../standby.ts';
 import { applyFault } from './actions.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, idle, test } from './harness/index.ts';
 
 test('Undo takes back a fault and then a command, and the original run survives a reload', async ({ page }) => {
+  await keepStandby(page);
   const cluster = await pauseAfterBoot(page);
   const worker = cluster.target('machine:worker-1');
   const standby = () => page.evaluate(async () => (await window.kubarium.branches()).state.getState().standby);

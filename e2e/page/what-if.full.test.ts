@@ -2,12 +2,12 @@ import type { Page } from '@playwright/test';
 import { ONE_WORKER, run } from '../cluster-page.ts';
 import { button } from '../experiment-page.ts';
 import { passTime, recordingOf } from '../session.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { openShortRun } from './replays.ts';
 
 /** Deletes the only Pod of a Deployment that has visitors, and selects its successor. */
 async function loseThePod(page: Page): Promise<void> {
-  const cluster = await openShortRun(page, ONE_WORKER);
+  const cluster = await pauseAfterBoot(page, ONE_WORKER);
   await run(cluster, 'k create deploy web --image=nginx; k create svc nodeport web --tcp=80 --node-port=30080');
   await passTime(page, 10);
   await run(cluster, 'visit http://10.0.0.21:30080/ every 100ms');

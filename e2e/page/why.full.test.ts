@@ -2,8 +2,9 @@
 import { ONE_WORKER, run, SMALL, type ClusterPage } from '../cluster-page.ts';
 import { passTime, passTimeUntil } from '../session.ts';
 import { whyOf } from '../why-page.ts';
+import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
-import { openWithoutReplays, openShortRun } from './replays.ts';
+import { openWithoutReplays } from './replays.ts';
 
 test('Why? explains an image and a webhook, and components show their logs, versions and ignored settings', async ({
   page,
@@ -130,7 +131,7 @@ async function expectIgnoredSettings(cluster: ClusterPage): Promise<void> {
 }
 
 test('an answer opens a branch without its cause, and a prediction can be tried in one', async ({ page }) => {
-  const cluster = await openShortRun(page, SMALL);
+  const cluster = await pauseAfterBoot(page, SMALL);
   const { inspector, ask } = whyOf(page);
   await run(cluster, 'kubectl create deployment web --image=nginx --replicas=2');
   await passTime(page, 5);

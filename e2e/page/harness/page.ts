@@ -4,6 +4,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Storage } from 'happy-dom';
 import { must } from '../../../src/lib/assert.ts';
+import { dropStandbyTimer } from '../../standby.ts';
 import { Address, type NavigationType } from './address.ts';
 import { clock } from './clock.ts';
 import { Finder } from './locator.ts';
@@ -44,7 +45,7 @@ export class Context extends EventEmitter {
   readonly browser: Browser;
   readonly profile: Profile;
   readonly options: ProfileOptions;
-  readonly initScripts: string[] = [];
+  readonly initScripts = [callOf(dropStandbyTimer, undefined)];
   readonly tabs = new Set<Page>();
 
   constructor(browser: Browser, options: ProfileOptions) {
