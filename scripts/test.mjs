@@ -50,7 +50,7 @@ const playwright = node(PLAYWRIGHT, 'test', ...shard, ...files);
 /** The lowest priority. */
 const IDLE = 19;
 
-/** The browser tests often wait for the cluster's clock. Such a check takes only the time that they leave. */
+/** Tests sometimes wait for a client or a browser. Such a check takes only the time that they leave. */
 const whenIdle =
   (...args) =>
   () => {
@@ -80,10 +80,10 @@ function seeds() {
 
 /** Runs ESLint or Prettier on every file that isn't in its cache. */
 const linter =
-  (name, program, ...flags) =>
+  (launch, name, program, ...flags) =>
   () => {
     const cache = ['--cache', '--cache-strategy', 'content', '--cache-location', join('.cache', name)];
-    return whenIdle(...V8_FLAGS, bin(name, 'bin', program), ...flags, ...cache, '.')();
+    return launch(...V8_FLAGS, bin(name, 'bin', program), ...flags, ...cache, '.')();
   };
 
 async function unit() {
@@ -102,8 +102,8 @@ async function unit() {
 const groups = [
   [
     ['types', node(bin('typescript-native', 'bin', 'tsc'), '--noEmit', '-p', 'tsconfig.json')],
-    ['lint', linter('eslint', 'eslint.js', '--max-warnings', '0')],
-    ['format', linter('prettier', 'prettier.cjs', '--check', '--log-level', 'warn')],
+    ['lint', linter(node, 'eslint', 'eslint.js', '--max-warnings', '0')],
+    ['format', linter(whenIdle, 'prettier', 'prettier.cjs', '--check', '--log-level', 'warn')],
     ['build', () => (ensureBuild(), true)],
   ],
   [

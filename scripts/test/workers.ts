@@ -8,8 +8,8 @@ const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
 const fitting = (wanted: number, bytesEach: number): number =>
   Math.max(1, Math.min(wanted, Math.floor(memory / bytesEach)));
 
-/** One more than there are cores, because some files wait for real clients while the others compute. */
-export const UNIT_WORKERS = fitting(cores + 1, 1.5 * GB);
+/** Each process compiles the engine again, so there are no more of them than cores. */
+export const UNIT_WORKERS = fitting(cores, 1.5 * GB);
 
 /** A page keeps up to two cores busy, but it waits often enough for two pages to share them. */
 export const BROWSER_WORKERS = fitting(Math.floor(cores / 2) + 1, 3 * GB);
