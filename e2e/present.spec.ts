@@ -2,7 +2,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { expectAccessible } from './axe-check.ts';
 import { boxOf, switchOption, takeStep } from './cluster-page.ts';
-import { passTimeUntil, pauseRun } from './session.ts';
+import { passTime, passTimeUntil, pauseRun } from './session.ts';
 
 const READABLE = 20;
 
@@ -65,6 +65,8 @@ test('a rollout and a fault are readable from the back row, also beside the brow
 
   await takeStep(page, /Roll out/);
   await passTimeUntil(page.getByText('Service shop is sending requests to both versions.').first(), 0.5);
+  // For a few milliseconds, each new Pod waits in a column of its own, which makes the picture smaller.
+  while (await main.getByText('No node yet').isVisible()) await passTime(page, 0.05);
   for (const hasBrowser of [false, true]) {
     await showBrowser(page, hasBrowser);
     await expect(revisions).toHaveCount(2);
