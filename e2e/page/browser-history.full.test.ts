@@ -6,6 +6,7 @@ import { cellsOf, headingOf, paneOf, resultOf } from '../browser-pane.ts';
 import { run } from '../cluster-page.ts';
 import { LessonPage } from '../lesson-page.ts';
 import { passTime, passTimeUntil, pauseRun, recordingOf } from '../session.ts';
+import { applyFault } from './actions.ts';
 import { pauseAfterBoot } from './after-boot.ts';
 import { expect, test } from './harness/index.ts';
 import { controlReplays } from './replays.ts';
@@ -107,7 +108,7 @@ test('a lesson opens the browser once, also after a reload, and judges its page'
   expect(lesson.problems).toEqual([]);
 });
 
-test('the browser of the opening shows the shop going to 2.0', async ({ page }) => {
+test('the shop goes to 2.0, fails in a power cut, and comes back with Undo', async ({ page }) => {
   await page.goto('./#example=opening&controlPlanes=1&workers=1&placement=in-thread');
   await expect(headingOf(page, 'The Shop 1.0')).toBeVisible();
   await expect(paneOf(page).getByLabel('Every second')).toBeChecked();
@@ -115,5 +116,19 @@ test('the browser of the opening shows the shop going to 2.0', async ({ page }) 
   await button(page, 'Roll out 2.0').click();
   await passTimeUntil(headingOf(page, 'The Shop 2.0'));
   await expect(cellsOf(page).first()).toHaveText('1');
-  await expect(cellsOf(page).last()).toHaveText('2');
+  await passTimeUntil(cellsOf(page).first().filter({ hasText: '2' }), 5);
+  await passTime(page, 20);
+
+  const machine = page.locator('[data-target="machine:worker-1"]');
+  await applyFault({ page }, 'power-off', machine);
+  await passTimeUntil(cellsOf(page).filter({ hasText: '×' }), 2);
+  await expect(machine).toHaveAccessibleName(/off/);
+  await page.getByRole('banner').getByRole('button', { name: /^Undo/ }).click();
+  await expect(machine).not.toHaveAccessibleName(/off/);
+  await hasRun(page);
+  await expect(headingOf(page, 'The Shop 2.0')).toBeVisible();
+  const before = await cellsOf(page).last().getAttribute('aria-label');
+  await passTime(page, 10);
+  await expect(cellsOf(page).last()).not.toHaveAccessibleName(before ?? '');
+  await expect(cellsOf(page).filter({ hasNotText: '2' })).toHaveCount(0);
 });
